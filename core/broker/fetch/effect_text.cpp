@@ -28,7 +28,7 @@ TextArg offsetsBelow(Offset from, Offset to)
 
 TextArg fetchedOffsets(const FetchEffect& effect)
 {
-    if (effect.isExact) {
+    if (effect.isExact || effect.to - effect.from == 1) {
         return offsetsBelow(effect.from, effect.to);
     }
     return arg::text(sentence(TR("some offsets from %1 to %2"), {effect.from, arg::offset((effect.to + -1).value)}));

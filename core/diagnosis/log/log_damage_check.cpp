@@ -166,8 +166,8 @@ private:
     bool displacesOffsets(const RangeFault& fault) const;
     Bytes bytesOf(const DamagedRange& range);
     void noteForCopySearch(ByteSpan corrupt);
-    std::vector<WrongBytes> findCopies();
-    void reportMisdirected(std::span<const WrongBytes> copies);
+    std::vector<WrongBytes> findCopies(std::span<const MisdirectedBatches> misplaced);
+    void reportMisdirected(std::span<const MisdirectedBatches> all, std::span<const WrongBytes> copies);
     void reportBadCrc();
     void reportBadMagic();
     bool losesWithNext(const RangeFault& fault) const;
@@ -291,7 +291,7 @@ void LogDamageCheck::noteForCopySearch(ByteSpan corrupt)
 
 /// A check reads each file once, so it searches only a segment that is still in memory after its walk. The window and
 /// the report search further.
-std::vector<WrongBytes> LogDamageCheck::findCopies()
+std::vector<WrongBytes> LogDamageCheck::findCopies(std::span<const MisdirectedBatches> misplaced)
 {
     if (at_.mayBeCopies.empty()) {
         return {};
@@ -299,6 +299,11 @@ std::vector<WrongBytes> LogDamageCheck::findCopies()
     CopySearch search(context_.partition());
     for (const ByteSpan corrupt : at_.mayBeCopies) {
         search.addRange(*at_.segment, file(), corrupt, run_);
+    }
+    for (const MisdirectedBatches& batches : misplaced) {
+        if (batches.proof == MisdirectedBatches::Proof::Original && !batches.mayBeOwn) {
+            search.followOriginal(batches.original, run_);
+        }
     }
     search.followHeaders(run_.withoutProgress());
     if (file().size() <= kGiveBackWalkedBytes) {
@@ -336,14 +341,15 @@ bool LogDamageCheck::offsetsCountRecords(const RangeFault& fault)
 
 void LogDamageCheck::endSegment(const WalkSummary&)
 {
-    const std::vector<WrongBytes> copies = findCopies();
+    const std::vector<MisdirectedBatches> misplaced = misdirected_.endSegment(*at_.segment);
+    const std::vector<WrongBytes> copies = findCopies(misplaced);
     at_.badCrc.wrong.addCopies(copies, at_.badCrc.places.first);
     at_.garbageAtEnd.wrong.addCopies(copies, at_.garbageAtEnd.places.first);
     for (RangeFault& fault : at_.ranges) {
         fault.wrong.addCopies(copies, fault.places.first);
     }
 
-    reportMisdirected(copies);
+    reportMisdirected(misplaced, copies);
     reportBadCrc();
     reportBadMagic();
     if (!at_.lengthOnly.places.empty()) {
@@ -572,9 +578,8 @@ void LogDamageCheck::reportText(const char* id, RangeFault& fault)
     context_.report(std::move(finding));
 }
 
-void LogDamageCheck::reportMisdirected(std::span<const WrongBytes> copies)
+void LogDamageCheck::reportMisdirected(std::span<const MisdirectedBatches> all, std::span<const WrongBytes> copies)
 {
-    const std::vector<MisdirectedBatches> all = misdirected_.endSegment(*at_.segment);
     if (all.empty()) {
         return;
     }

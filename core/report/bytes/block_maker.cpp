@@ -145,10 +145,15 @@ ByteBlock BlockMaker::blockOf(const UnitPart& part) const
     block.batch.isOtherwiseIntact = part.batch.state == BlockState::CrcValid || hasOnlyFlip;
 
     // Batches and records that a copy has brought along look as good as the log's own.
-    const auto holdsBlock = [&block](const WrongBytes& copy) {
-        return !block.isDecompressed() && liesWithin({block.pos, block.pos + block.length}, copy.bytes);
+    const auto holdsBlock = [&](const WrongBytes& copy) {
+        if (block.isDecompressed()) { // the CRC ties these records to their header
+            return part.batch.state == BlockState::CrcValid &&
+                   liesWithin({unit_.pos, unit_.pos + kMagicAt}, copy.bytes);
+        }
+        return liesWithin({block.pos, block.pos + block.length}, copy.bytes);
     };
-    if (block.state != BlockState::None && std::ranges::any_of(unit_.request.copiesIn(unit_.segment), holdsBlock)) {
+    const bool canHaveState = block.state != BlockState::None || block.id.kind == BlockKind::Record;
+    if (canHaveState && std::ranges::any_of(unit_.request.copiesIn(unit_.segment), holdsBlock)) {
         block.state = BlockState::Misplaced;
     }
     return block;

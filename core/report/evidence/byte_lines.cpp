@@ -35,9 +35,22 @@ const char* maskOf(const Field& field)
     return isNumber && !field.payload ? nullptr : TR("not shown");
 }
 
-bool isPrintableAscii(Bytes bytes)
+/// Nothing unless the bytes are ASCII text. As in the window, a dot stands for a line end or a tab.
+std::optional<std::string> asOneLineOfText(Bytes bytes)
 {
-    return std::ranges::all_of(textOf(bytes), [](char each) { return each >= ' ' && each <= '~'; });
+    std::string line;
+    bool hasPrintable = false;
+    for (const char each : textOf(bytes)) {
+        if (each >= ' ' && each <= '~') {
+            line += each;
+            hasPrintable = true;
+        } else if (each == '\n' || each == '\r' || each == '\t') {
+            line += "·";
+        } else {
+            return std::nullopt;
+        }
+    }
+    return hasPrintable ? std::optional(line) : std::nullopt;
 }
 
 void drawByteCells(Figure& figure, const ByteLine& line, double top, double height)
@@ -151,8 +164,8 @@ ByteCell byteCellOf(const Field& field, Bytes bytes, PayloadForm payload)
     if (payload == PayloadForm::Hidden) {
         content.shown = sentence(mask);
         content.isMask = true;
-    } else if (wantsText && isPrintableAscii(bytes)) {
-        content.shown = cell::asText(arg::words(std::string(textOf(bytes))));
+    } else if (std::optional<std::string> text = wantsText ? asOneLineOfText(bytes) : std::nullopt) {
+        content.shown = cell::asText(arg::words(std::move(*text)));
     } else {
         content.shown = spacedHex(bytes);
     }

@@ -156,7 +156,8 @@ private:
     {
         const std::size_t header = lines_.size();
         for (const ByteBlock& block : blocks_) {
-            if (!isReadableRecords(block)) {
+            const bool isCopiedRecord = block.state == BlockState::Misplaced && block.id.kind == BlockKind::Record;
+            if (!isReadableRecords(block) && !isCopiedRecord) {
                 addBlock(block);
             }
         }
@@ -171,15 +172,21 @@ private:
     void addCorruptBlocks()
     {
         std::uint64_t shownEnd = blocks_.front().pos; // in the file
-        for (std::size_t first = 0; first < blocks_.size() && lines_.size() < kMostLogLines;) {
+        for (std::size_t first = 0; first < blocks_.size();) {
             std::size_t last = first;
             while (continuesRecords(last + 1)) {
                 ++last;
             }
 
-            addBlock(blocks_[first]);
-            if (last > first) {
-                lines_.push_back(skippedLine(blocks_[first + 1], blocks_[last]));
+            if (lines_.size() < kMostLogLines) {
+                addBlock(blocks_[first]);
+                if (last > first) {
+                    lines_.push_back(skippedLine(blocks_[first + 1], blocks_[last]));
+                }
+            } else if (isReadableRecords(blocks_[first]) && last + 1 == blocks_.size()) {
+                lines_.push_back(skippedLine(blocks_[first], blocks_[last])); // in place of the line below
+            } else {
+                break;
             }
             if (!blocks_[last].isDecompressed()) {
                 shownEnd = blocks_[last].pos + blocks_[last].length;

@@ -17,6 +17,7 @@
 #include "core/base/checksum.h"
 #include "core/format/batch_layout.h"
 #include "core/io/pages_behind.h"
+#include "core/io/path.h"
 #include "core/storage/damage/valid_sample.h"
 #include "core/storage/segment/batch_finder.h"
 #include "core/storage/segment/lookup.h"
@@ -172,6 +173,16 @@ void CopySearch::addRange(const Segment& segment, const FileContent& log, ByteSp
 bool CopySearch::isDone() const
 {
     return sectors_.empty() || std::ranges::all_of(ranges_, &Range::hasCopy);
+}
+
+void CopySearch::followOriginal(const CopySource& original, const RunContext& context)
+{
+    if (sectors_.empty()) {
+        return;
+    }
+    if (const Result<FileContent> content = partition_.directory->open(joinPath(original.dir, original.file))) {
+        searchFile({original, content.value()}, spanAround({original.pos, original.pos}, kDiskPageBytes), context);
+    }
 }
 
 void CopySearch::followHeaders(const RunContext& context)

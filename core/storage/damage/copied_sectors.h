@@ -25,6 +25,8 @@ public:
     bool isDone() const;
 
     // Each of these reads more than the one before, and ends when the search is done or stopped.
+    /// Reads only around a place that is known to have some of the bytes.
+    void followOriginal(const CopySource& original, const RunContext& context);
     /// A copied page often has a batch header. If that is of this partition, the index tells where it belongs.
     void followHeaders(const RunContext& context);
     /// Reads the segments that have the ranges.

@@ -43,6 +43,25 @@ class TestUnverifiedRecords : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    /// The page has a whole batch, from its position 506 on.
+    void aPageOfAnotherPartitionIsPlacedWhole()
+    {
+        const StepBench bench;
+        test::copyTree(test::fixture("known/record-shapes") + "/data", "data");
+        const std::string own = "data/short-binary-0/00000000000000000000.log";
+        const test::ByteVector other = test::readFile("data/short-lines-0/00000000000000000000.log");
+        test::ByteVector log = test::readFile(own);
+        std::copy_n(other.begin() + 20'480, 4096, log.begin() + 69'632);
+        test::writeFile(own, log);
+        test::writeFile("data/replication-offset-checkpoint",
+                        test::ofText("0\n2\nshort-binary 0 1196\nshort-lines 0 904\n"));
+
+        const std::string answer = StepBench::run("check data --verbose").out;
+        QVERIFY2(answer.find("4,096 bytes of misplaced data at position 69632, a copy of position 20480 of "
+                             "short-lines-0") != std::string::npos,
+                 answer.c_str());
+    }
+
     /// The page at 409,600 hits three batches of 15 records, from offset 14,235 on.
     void theRecordsAroundAZeroedPageAreListed()
     {

@@ -115,6 +115,21 @@ private Q_SLOTS:
         QVERIFY(evidencePage(logDir, "r.md", {"--payload", "text"}).contains(quotation));
     }
 
+    void severalLinesOfForeignTextStayText()
+    {
+        const std::string log = "short-json-0/00000000000000000000.log";
+        test::FileMap files = {{log, test::readFile(test::fixture("known/record-shapes") + "/data/" + log)}};
+        std::string text;
+        while (text.size() < 512) {
+            text += "kernel: sdc: I/O error, bad sector\n";
+        }
+        std::copy_n(test::ofText(text).begin(), 512, files.at(log).begin() + 40'960);
+
+        const QString page = evidencePage(files, "r.md", {"--payload", "text"});
+        verifyPartsInOrder(page, {"512 bytes of foreign text", "bad sector·kernel:"});
+        QVERIFY2(!page.contains(u"Further corrupt data"), qPrintable(page));
+    }
+
     void aCopyFromAnotherPartitionIsNamed()
     {
         const std::string shapes = test::fixture("known/record-shapes") + "/data/";
