@@ -39242,14 +39242,6 @@ Uses Qt %1.</source>
         <source>Save Batch…</source>
         <translation>保存批次…</translation>
     </message>
-    <message>
-        <source>From All Corrupt Ranges of the Partition…</source>
-        <translation>从该分区的所有损坏范围导出…</translation>
-    </message>
-    <message>
-        <source>Only from This Range…</source>
-        <translation>仅从此范围导出…</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln record(s) were written to %1.</source>
         <translation>
@@ -39259,6 +39251,14 @@ Uses Qt %1.</source>
     <message>
         <source>Corrupt data held %1 of them, which are marked as unverified.</source>
         <translation>其中 %1 条来自损坏的数据，已标记为未经校验。</translation>
+    </message>
+    <message>
+        <source>Also Those of the Partition&apos;s Other Corrupt Ranges…</source>
+        <translation>连同该分区其他损坏范围中的消息…</translation>
+    </message>
+    <message>
+        <source>Only These…</source>
+        <translation>仅这些消息…</translation>
     </message>
 </context>
 <context>

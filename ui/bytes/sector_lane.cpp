@@ -189,7 +189,11 @@ void SectorLane::paintPositions(QPainter& painter) const
 
     std::vector<QRect> taken;
     for (const std::size_t cell : starts) {
-        const QString position = formatCount(strip_.shownBy(cell, cell + 1).from);
+        // Wrong bytes can begin and end inside a long cell.
+        const bool followsWrong =
+            cell > 0 && isProvenWrong(strip_.cells[cell - 1]) && !isProvenWrong(strip_.cells[cell]);
+        const QString position =
+            formatCount(followsWrong ? strip_.shownBy(cell - 1, cell).to : strip_.shownBy(cell, cell + 1).from);
         const QRect area(rectOfCell(cell).left(), 0, QFontMetrics(smallFont()).horizontalAdvance(position) + scaled(6),
                          scaled(kSectorCellsTop));
         const auto isInTheWay = [&area](const QRect& other) { return other.intersects(area); };

@@ -326,7 +326,7 @@ private:
     {
         std::vector<StepExport> exports;
         for (const core::Step& place : places) {
-            std::optional<StepExport> wanted = exportOfCommand(core::commandOfStep(place), answer_.context.document);
+            std::optional<StepExport> wanted = exportOfStep(place, answer_.context.document);
             if (!wanted || answer_.assessment->stepsAreForOrigin) {
                 return false;
             }

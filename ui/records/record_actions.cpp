@@ -14,6 +14,7 @@
 #include <QMenu>
 #include <QSaveFile>
 
+#include <map>
 #include <mutex>
 
 #include "core/base/escape.h"
@@ -22,6 +23,7 @@
 #include "core/remedy/repair/record_choice.h"
 #include "core/report/listings/listed_export.h"
 #include "core/report/ticket/report_file.h"
+#include "core/storage/damage/offset_doubts.h"
 #include "core/storage/damage/unverified_records.h"
 #include "core/storage/input/schema_files.h"
 #include "ui/document/document.h"
@@ -129,7 +131,29 @@ struct Exported {
     std::int64_t unverified = 0; // of these
     core::SearchGaps gaps = {};
     SegmentsWithGap segmentsWithGap = {};
-    std::vector<core::Text> leftOut = {};
+    std::vector<core::Text> notes = {};
+    std::map<std::string, core::OffsetDoubts> doubts = {}; // by partition
+
+    void count(const core::SearchHit& hit, const core::ListedPartition& partition)
+    {
+        ++records;
+        if (!hit.crcValid) {
+            ++unverified;
+        } else if (const core::Segment* const segment = partition.dir.segment(hit.place.segment)) {
+            doubts[partition.path].take(partition.dir, *segment, hit.place.batch);
+        }
+    }
+
+    /// An export has the records as they are stored, also those of a batch that belongs to another log.
+    void noteFirstDoubt()
+    {
+        for (auto& [partition, doubtsOfOne] : doubts) {
+            if (const std::vector<core::Text> warnings = doubtsOfOne.takeWarnings(); !warnings.empty()) {
+                notes.push_back(warnings.front());
+                return;
+            }
+        }
+    }
 
     /// After the partition was read. A list forgets this of all but the partitions that it has opened last.
     void noteGapsOf(const core::ListedPartition& partition)
@@ -209,8 +233,7 @@ core::Result<Exported> writeByPartition(const core::RecordList& list, const Expo
             if (hit.record == nullptr || !isInScope(scope, number, hit)) {
                 return true;
             }
-            ++done.records;
-            done.unverified += hit.crcValid ? 0 : 1;
+            done.count(hit, *opened.value());
             return output.write(output.line(hit, *opened.value()));
         };
         const auto search = [&](core::SearchScope where) {
@@ -259,8 +282,9 @@ core::Result<Exported> writeMerged(const std::shared_ptr<const core::RecordList>
         }
 
         const std::lock_guard lock(counting);
-        done.records += hit ? 1 : 0;
-        done.unverified += hit && !hit->crcValid ? 1 : 0;
+        if (hit) {
+            done.count(*hit, *entry.partition);
+        }
         done.gaps.undecodable += entry.kind == Kind::Damage || entry.kind == Kind::Undecodable ? 1 : 0;
         if (entry.kind == Kind::Unreadable && !done.gaps.unreadable) {
             done.gaps.unreadable = *entry.error;
@@ -470,9 +494,9 @@ void RecordActions::exportReadable(const core::ListPlace& unit)
     QMenu* const menu = newPopupMenu(owner_);
     menu->setObjectName(QStringLiteral("export.readable"));
     QAction* const all =
-        menu->addAction(tr("From All Corrupt Ranges of the Partition…"), this,
+        menu->addAction(tr("Also Those of the Partition's Other Corrupt Ranges…"), this,
                         exportAs(QStringLiteral("-unverified"), {.filter = core::parseBatchFilter("corrupt").filter}));
-    menu->addAction(tr("Only from This Range…"), this, exportUnit);
+    menu->addAction(tr("Only These…"), this, exportUnit);
     menu->popup(owner_->underMouse() ? QCursor::pos() : owner_->mapToGlobal(owner_->rect().center()));
     menu->setActiveAction(all);
 }
@@ -514,7 +538,10 @@ void RecordActions::exportTo(const QString& file, const ExportScope& scope)
          reader = document.scopeReader()](const core::RunContext& context) {
             core::Result<Exported> done = writeRecords(*glance, list, scope, columns, file, context);
             if (done && scope.tellsLeftOut) {
-                done.value().leftOut = leftOutOfExport(reader, done.value().segmentsWithGap, scope, context);
+                done.value().notes = leftOutOfExport(reader, done.value().segmentsWithGap, scope, context);
+            }
+            if (done) {
+                done.value().noteFirstDoubt();
             }
             return done;
         },
@@ -530,7 +557,7 @@ void RecordActions::exportTo(const QString& file, const ExportScope& scope)
                                .arg(formatCount(done.unverified));
             }
             caveats << describeGaps(done.gaps);
-            for (const core::Text& note : done.leftOut) {
+            for (const core::Text& note : done.notes) {
                 caveats << localized(note);
             }
             if (const QString said = paragraphOf(caveats); !said.isEmpty() || done.records == 0) {

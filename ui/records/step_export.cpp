@@ -3,6 +3,7 @@
 #include <QFileInfo>
 #include <QRegularExpression>
 
+#include "core/diagnosis/answer_types/step_command.h"
 #include "core/io/path.h"
 #include "core/storage/open/open_input.h"
 #include "ui/document/document.h"
@@ -47,8 +48,9 @@ std::shared_ptr<const core::RecordList> StepExport::list() const
     return std::make_shared<const core::RecordList>(partitionPaths, open);
 }
 
-std::optional<StepExport> exportOfCommand(const core::Command& command, const Document& document)
+std::optional<StepExport> exportOfStep(const core::Action& step, const Document& document)
 {
+    const core::Command command = core::commandOfStep(step);
     if (!command.isSeglens("records") || !command.then.empty() || !document.isOnDisk()) {
         return std::nullopt;
     }
@@ -70,7 +72,10 @@ std::optional<StepExport> exportOfCommand(const core::Command& command, const Do
     StepExport wanted{.filter = *filter, .fileName = QFileInfo(file).completeBaseName()};
     for (const CaseReplica& replica : document.caseMap().replicas) {
         const std::string own = document.glance().opened.directory->displayPath(replica.dir);
-        if (!replica.foreign && (own == path->text || core::parentPath(own) == path->text)) {
+        const bool isOfPath = own == path->text || core::parentPath(own) == path->text;
+        const bool isWanted =
+            step.exportedDirs.empty() || std::ranges::count(step.exportedDirs, core::lastName(own)) > 0;
+        if (!replica.foreign && isOfPath && isWanted) {
             wanted.partitionPaths.push_back(own);
         }
     }

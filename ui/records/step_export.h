@@ -3,7 +3,7 @@
 
 #include <QString>
 
-#include "core/case/commands/command.h"
+#include "core/diagnosis/answer_types/step.h"
 #include "core/records/query/record_list.h"
 
 namespace ui {
@@ -18,7 +18,8 @@ struct StepExport {
     std::shared_ptr<const core::RecordList> list() const;
 };
 
-/// Nothing unless the command saves records of the shown log dirs, with no option that the window would ignore.
-std::optional<StepExport> exportOfCommand(const core::Command& command, const Document& document);
+/// Nothing unless its command saves records of the shown log dirs, with no option that the window would ignore. Of a
+/// whole log dir, it has only the partitions that the step has counted.
+std::optional<StepExport> exportOfStep(const core::Action& step, const Document& document);
 
 } // namespace ui

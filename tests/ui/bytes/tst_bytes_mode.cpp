@@ -10,7 +10,9 @@
 #include "ui/bytes/hex_view.h"
 #include "ui/bytes/match_stepper.h"
 #include "ui/bytes/sector_lane.h"
+#include "ui/records/record_actions.h"
 #include "ui/timeline/match_lane.h"
+#include "ui/widgets/banner.h"
 #include "ui/widgets/panel_header.h"
 #include "ui/widgets/words.h"
 
@@ -402,6 +404,26 @@ private Q_SLOTS:
         QVERIFY(b.workspace().page() == u"log" && b.selection().pos == 827'392);
         const auto showsOriginal = [](const ui::ByteLine& line) { return line.bytes().shows(827'392); };
         QVERIFY(std::ranges::any_of(b.rows().lines(), showsOriginal));
+    }
+
+    void theRecordsOfAMisplacedBatchDoNotPassForOwn()
+    {
+        BytesMode b;
+        b.openTicket("misplaced-page-in-last-segment", "app-logs-0");
+        b.window().showPage(u"health"_s);
+        b.idle();
+        const auto isCopiedRecord = [](const core::ByteBlock& block) {
+            return block.id.kind == core::BlockKind::Record && block.offset >= core::Offset{46'157};
+        };
+        const int copied = b.lineWhere(isCopiedRecord);
+        QVERIFY(copied >= 0);
+        QCOMPARE(b.line(copied).block->state, core::BlockState::Misplaced);
+
+        ui::RecordActions exports(b.workspace().context(), &b.window());
+        QMenu menu;
+        exports.addExport(menu, u"All"_s, {})->trigger();
+        emit b.window().findChildren<QFileDialog*>().last()->fileSelected(b.demo() + u"-all.jsonl"_s);
+        QTRY_VERIFY(b.window().banner()->text().contains(u"may be wrong: the batch at position"));
     }
 
     // Six of them lie behind the zeros, which have replaced their batch header.

@@ -13,6 +13,7 @@
 
 #include "core/case/open_case.h"
 #include "core/diagnosis/answer_types/step_command.h"
+#include "core/remedy/steps/command_lines/unverified_export.h"
 #include "core/report/ticket/finding_list.h"
 #include "core/report/ticket/report_page.h"
 #include "core/report/ticket/report_timeline.h"
@@ -27,6 +28,7 @@
 #include "ui/overview/partitions_view.h"
 #include "ui/overview/step_section.h"
 #include "ui/records/record_actions.h"
+#include "ui/records/step_export.h"
 #include "ui/report/report_dialog.h"
 #include "ui/report/report_pages.h"
 #include "ui/report/report_pdf.h"
@@ -97,6 +99,7 @@ private Q_SLOTS:
     void chosenPartitionsOfALogDir();
     void storedResultsAreMerged();
     void aStepExportsWhatItsCommandWould();
+    void aStepExportsOnlyItsPartitions();
     void findingsAreExported();
     void formulasAreDefused();
     void allFindingsAreCopied();
@@ -509,6 +512,19 @@ void TestReportDialog::aStepExportsWhatItsCommandWould()
     const test::CliRun command =
         test::runCli({"records", bench_->orders().toStdString(), "--from", "3300", "--jsonl", "--payload", "text"});
     QCOMPARE(exported, recordsIn(command.out.c_str()));
+}
+
+void TestReportDialog::aStepExportsOnlyItsPartitions()
+{
+    bench_->open(bench_->demo());
+    core::Step step;
+    step.exportedDirs = {"orders-0", "prices-0"};
+    core::setCommand(step, core::unverifiedExportCommand(bench_->demo().toStdString(), {"orders-0", "prices-0"}, 1));
+
+    const std::optional<StepExport> wanted = exportOfStep(step, bench_->document());
+    QVERIFY(wanted);
+    QCOMPARE(wanted->partitionPaths,
+             (std::vector{bench_->orders().toStdString(), bench_->demo().toStdString() + "/prices-0"}));
 }
 
 void TestReportDialog::findingsAreExported()
