@@ -107,7 +107,7 @@ private Q_SLOTS:
     void foreignTextIsQuotedOnlyAsPayload()
     {
         const std::string logDir = test::fixture("ticket/syslog-sector") + "/syslog-sector";
-        const QRegularExpression quotation(QStringLiteral("kafka1|4A 61 6E")); // "Jan  4 03:12:44 kafka1 kernel"
+        const QRegularExpression quotation(QStringLiteral("03:12:44|EXT4|4A 61 6E")); // "Jan  4 03:12:44 … EXT4-fs"
 
         const QString hidden = evidencePage(logDir, "r.md");
         verifyPartsInOrder(hidden, {"| 352768 | (not shown) | 512 bytes of foreign text | 2 gone |"});
