@@ -156,7 +156,9 @@ private:
     {
         const std::size_t header = lines_.size();
         for (const ByteBlock& block : blocks_) {
-            const bool isCopiedRecord = block.state == BlockState::Misplaced && block.id.kind == BlockKind::Record;
+            // An uncompressed message of format 0 or 1 has no header, and stands for its batch.
+            const bool isInsideBatch = block.id.kind == BlockKind::Record && &block != &blocks_.front();
+            const bool isCopiedRecord = isInsideBatch && block.state == BlockState::Misplaced;
             if (!isReadableRecords(block) && !isCopiedRecord) {
                 addBlock(block);
             }

@@ -141,6 +141,22 @@ private Q_SLOTS:
         verifyPartsInOrder(evidencePage(files), {"512 bytes of misplaced data", "a copy of position 8192 of " + other});
     }
 
+    /// Each message has 134 bytes, so the first whole one of the copied page is 42 bytes into it.
+    void aMisplacedMessageOfAnOldFormatHasItsLine()
+    {
+        test::PartitionBuilder builder;
+        test::SegmentBuilder& segment = builder.segment();
+        const std::string values = test::asText(test::garbage(200'000));
+        for (std::size_t from = 0; from < values.size(); from += 100) {
+            segment.batch({.magic = 1, .records = {{.value = values.substr(from, 100), .timestamp = 1'700'000'000}}});
+        }
+        test::FileMap files = builder.files();
+        test::ByteVector& log = files.at(builder.path(0, ".log"));
+        std::copy_n(log.begin() + 163'840, 4096, log.begin() + 40'960);
+
+        verifyPartsInOrder(evidencePage(files), {"Misplaced batches", "| 41002 |", "| Record 1223 | affected |"});
+    }
+
     void noDamageRevealsAPayload_data()
     {
         QTest::addColumn<int>("magic");
