@@ -60,8 +60,8 @@ std::vector<core::AccountRange> joinedLacks(const core::Account& account, ValueR
 
         const core::SumPart first = core::sumPartOf(joined.back());
         const core::SumPart next = core::sumPartOf(range);
-        joined.back().listed = {first.offsets, first.bound};
-        joined.back().listed->add({.count = next.offsets, .bound = next.bound});
+        joined.back().listed = core::RecordCount(first.offsets, first.bound);
+        *joined.back().listed += core::RecordCount(next.offsets, next.bound);
         joined.back().offsets.to = range.offsets.to;
         joined.back().inferred = first.inferred || next.inferred;
     }

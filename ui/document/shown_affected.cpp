@@ -31,7 +31,7 @@ void addRangesOfEntry(std::vector<AffectedRange>& ranges, const core::AffectedEn
         ranges.push_back({.offsets = span,
                           .look = look,
                           .count = isUpperBound ? core::sentence(TR("up to %1"), {core::arg::count(count)})
-                                                : core::boundedRecordsPhrase(count, core::CountBound::Exact),
+                                                : core::recordsPhrase(RecordCount(count, core::CountBound::Exact)),
                           .state = core::sentence(state)});
     }
 }

@@ -43,9 +43,9 @@ QString withoutOptions(const QString& text)
     return sentences.isEmpty() ? text : paragraphOf(sentences);
 }
 
-QString recordsText(core::AffectedTotal total)
+QString recordsText(core::RecordCount total)
 {
-    return localized(core::boundedRecordsPhrase(total.count, total.bound));
+    return localized(core::recordsPhrase(total));
 }
 
 QString asSentenceStart(const QString& phrase)
@@ -202,7 +202,7 @@ PlanStatement lostStatement(const PlanFacts& facts)
     if (!balance.lost.text.empty()) {
         lost.lead = Say::tr("%1:").arg(records);
         lost.text = paragraphOf({Say::tr("%1.").arg(localized(balance.lost.text)), lost.text});
-    } else if (balance.lost.records.count > 0) {
+    } else if (balance.lost.records.count() > 0) {
         lost.lead = Say::tr("%1.").arg(records);
     }
     return lost;
@@ -211,7 +211,7 @@ PlanStatement lostStatement(const PlanFacts& facts)
 PlanStatement restoredStatement(const core::PlanBalance& balance)
 {
     const core::BalanceItem& restored = balance.restored;
-    const bool hasRecords = restored.records.count > 0;
+    const bool hasRecords = restored.records.count() > 0;
     return {.kind = StatementKind::Restored,
             .look = Look::Ok,
             .caption = Say::tr("Restored"),
@@ -224,14 +224,14 @@ PlanStatement keptStatement(const PlanFacts& facts)
 {
     const core::BalanceItem& kept = facts.planned.balance->kept;
     PlanStatement statement{.kind = StatementKind::Kept, .look = Look::Ok, .caption = Say::tr("Kept")};
-    if (kept.records.count == 0) {
+    if (kept.records.count() == 0) {
         statement.text = facts.losesRecords() ? QString() : Say::tr("The repair discards no record.");
         return statement;
     }
 
     // A correction can give a batch other offsets than it seems to have.
     const QString records = recordsText(kept.records);
-    if (!facts.planned.summary->corrections.empty() || facts.planned.balance->restored.records.count > 0) {
+    if (!facts.planned.summary->corrections.empty() || facts.planned.balance->restored.records.count() > 0) {
         statement.lead = Say::tr("%1,").arg(records);
         statement.text = Say::tr("including the restored ones");
     } else {
@@ -399,7 +399,7 @@ QString executeText(const PlanFacts& facts)
     if (facts.request.isCopy()) {
         return Say::tr("Write copy");
     }
-    if (balance.lost.records.count > 0) {
+    if (balance.lost.records.count() > 0) {
         return (balance.discardsRecords ? Say::tr("Discard %1 and repair") : Say::tr("Accept the loss of %1"))
             .arg(recordsText(balance.lost.records));
     }
@@ -409,8 +409,8 @@ QString executeText(const PlanFacts& facts)
     if (facts.losesRecords()) {
         return Say::tr("Accept the loss and repair");
     }
-    return balance.restored.records.count > 0 ? Say::tr("Restore %1").arg(recordsText(balance.restored.records))
-                                              : Say::tr("Change %Ln file(s)", nullptr, facts.steps);
+    return balance.restored.records.count() > 0 ? Say::tr("Restore %1").arg(recordsText(balance.restored.records))
+                                                : Say::tr("Change %Ln file(s)", nullptr, facts.steps);
 }
 
 std::map<PlanButton, QString> planButtons(const PlanFacts& facts)
@@ -478,8 +478,9 @@ bool PlanFacts::losesRecords() const
 {
     // As for a startup, bytes without a complete batch are no loss to consumers.
     const auto hasRecords = [](const core::LostRange& range) { return range.from < range.to || range.records > 0; };
-    return planned.plan != nullptr && (planned.balance->lost.records.count > 0 || !planned.plan->transactions.empty() ||
-                                       std::ranges::any_of(planned.plan->lost, hasRecords));
+    return planned.plan != nullptr &&
+           (planned.balance->lost.records.count() > 0 || !planned.plan->transactions.empty() ||
+            std::ranges::any_of(planned.plan->lost, hasRecords));
 }
 
 PlanContent wordPlan(const PlanFacts& facts)

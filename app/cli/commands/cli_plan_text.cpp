@@ -124,16 +124,16 @@ core::Text sumInPlanPhrase(const core::Account& account, const core::AffectedPar
 
     // The sum calls these records readable, so without them the log would look sound.
     for (const core::RecordState state : {core::RecordState::Misindexed, core::RecordState::Undecodable}) {
-        core::AffectedTotal total;
+        core::RecordCount total;
         for (const core::AffectedEntry& entry : listed.entries) {
             if (entry.state == state) {
-                total.add(entry);
+                total += entry.records();
             }
         }
-        if (total.count > 0) {
-            const char* const figure = total.bound == core::CountBound::UpTo ? TR("up to %1") : "%1";
+        if (total.count() > 0) {
+            const char* const figure = total.bound() == core::CountBound::UpTo ? TR("up to %1") : "%1";
             sum = core::sentence(TR("%1. %2: %3"), {sum, core::sentence(core::namesOf(state).title),
-                                                    core::sentence(figure, {core::arg::count(total.count)})});
+                                                    core::sentence(figure, {core::arg::count(total.count())})});
         }
     }
     return sum.empty() ? core::sentence(TR("no offsets")) : sum;

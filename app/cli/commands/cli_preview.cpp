@@ -358,8 +358,8 @@ private:
 
     bool endangersRecords() const
     {
-        return core::sumOfFigure(assessment_.verdict.affected(), core::LossFigure::Discarded).count > 0 ||
-               core::sumOfFigure(assessment_.verdict.affected(), core::LossFigure::Missing).count > 0;
+        return core::sumOfFigure(assessment_.verdict.affected(), core::LossFigure::Discarded).count() > 0 ||
+               core::sumOfFigure(assessment_.verdict.affected(), core::LossFigure::Missing).count() > 0;
     }
 
     /// Then each broker's line has its permission, and the answer needs no closing line.

@@ -75,7 +75,7 @@ OffsetSet offsetsPutInto(RecordState state, std::span<const Finding* const> prob
 std::int64_t misindexedRecordsAmong(const OffsetSet& offsets, std::span<const Finding* const> problems)
 {
     // The range of a transaction also has the records of other producers, so its effect counts its own.
-    AffectedTotal inTransactions;
+    RecordCount inTransactions;
     std::vector<OffsetSpan> others;
     std::int64_t empty = 0;                // skipped offsets without a record
     std::set<const ConsumerEffects*> seen; // the findings of one file share theirs
@@ -89,14 +89,14 @@ std::int64_t misindexedRecordsAmong(const OffsetSet& offsets, std::span<const Fi
         }
         for (const FetchEffect& effect : simulatedEffectsOf(*problem)) {
             if (effect.kind == FetchEffect::Kind::ShowsAborted || effect.kind == FetchEffect::Kind::HidesCommitted) {
-                inTransactions.add({.count = effect.records});
+                inTransactions += RecordCount(effect.records);
             } else if (effect.kind != FetchEffect::Kind::Slow) {
                 others.push_back({effect.from, effect.endOfRecords()});
             }
         }
     }
     const std::int64_t ofTransactions = (offsets - OffsetSet(std::move(others))).size();
-    return offsets.size() - empty - ofTransactions + std::min(ofTransactions, inTransactions.count);
+    return offsets.size() - empty - ofTransactions + std::min(ofTransactions, inTransactions.count());
 }
 
 } // namespace core

@@ -98,7 +98,7 @@ public:
                 removedEverywhere.push_back(lost.back());
             }
             if (range.bytes > 0 && replicas == 1 && std::cmp_greater(range.records, lost.back().size())) {
-                repeats_.add({.count = static_cast<std::int64_t>(range.records) - lost.back().size()});
+                repeats_ += RecordCount(static_cast<std::int64_t>(range.records) - lost.back().size());
             }
             // A restore replaces the whole end of a diverged log, and counts its records instead of their offsets.
             if (range.records > 0 && range.bytes == 0) {
@@ -122,7 +122,7 @@ public:
             }
         }
         addRemovedRecords(unlisted);
-        add({.state = RecordState::Repeating, .count = repeats_.count}, StateAfter::Removed);
+        add({.state = RecordState::Repeating, .count = repeats_.count()}, StateAfter::Removed);
 
         // A copy that reaches further than any file had shown has the end that the crash destroyed.
         const auto staysDestroyed = [](const AffectedEntry& each) {
@@ -164,7 +164,7 @@ private:
     void divide(AffectedEntry entry)
     {
         // Records beyond the number of offsets are those of batches that repeat earlier offsets.
-        if (entry.state == RecordState::Discardable && entry.hasUnknownOffsets() && repeats_.count > 0) {
+        if (entry.state == RecordState::Discardable && entry.hasUnknownOffsets() && repeats_.count() > 0) {
             const std::int64_t offsets = std::max<std::int64_t>(entry.offsets.size(), 0);
             add({.state = entry.state, .count = entry.count - offsets, .bound = entry.bound}, StateAfter::Removed);
             entry.count = offsets;
@@ -294,7 +294,7 @@ private:
     OffsetSet held_; // by some replica afterwards
     OffsetSet announced_;
     OffsetSet replaced_;
-    AffectedTotal repeats_; // the removed records that repeat earlier offsets, until an entry has them
+    RecordCount repeats_; // the removed records that repeat earlier offsets, until an entry has them
 };
 
 } // namespace

@@ -48,7 +48,7 @@ Text intactShareSentence(const FigureSum& discarded)
     for (const AffectedPartition* const each : discarded.partitions) {
         intact += std::min(each->discard.intact, INT64_MAX - intact);
     }
-    if (intact == 0 || intact >= discarded.count) {
+    if (intact == 0 || intact >= discarded.count()) {
         return {};
     }
     return {{TR_N("%n of them are still intact on disk."), "%n of them is still intact on disk."}, {}, intact};
@@ -92,11 +92,6 @@ Sentence recoveryDiscardPattern(DiscardCause cause, bool isUpperBound)
                                    "The next startup discards %n record of %1."};
 }
 
-Text recordCountPhrase(std::int64_t count, bool isUpperBound)
-{
-    return boundedRecordsPhrase(count, isUpperBound ? CountBound::UpTo : CountBound::Exact);
-}
-
 Text lossPlacePhrase(const FigureSum& sum)
 {
     if (sum.partitions.size() == 1) {
@@ -107,10 +102,10 @@ Text lossPlacePhrase(const FigureSum& sum)
 
 Text sentenceAboutFigure(const char* pattern, const FigureSum& sum)
 {
-    if (sum.count == 0) {
+    if (sum.count() == 0) {
         return {};
     }
-    return sentence(pattern, {recordCountPhrase(sum.count, sum.isUpperBound()), lossPlacePhrase(sum)});
+    return sentence(pattern, {recordsPhrase(sum), lossPlacePhrase(sum)});
 }
 
 Text placesOfDiscardPhrase(const FigureSum& discarded)
@@ -133,24 +128,24 @@ Text placesOfDiscardPhrase(const FigureSum& discarded)
 
 Text discardSentence(const FigureSum& discarded)
 {
-    if (discarded.count == 0) {
+    if (discarded.count() == 0) {
         return {};
     }
-    return {discardPatternFor(discarded), {arg::text(lossPlacePhrase(discarded))}, discarded.count};
+    return {discardPatternFor(discarded), {arg::text(lossPlacePhrase(discarded))}, discarded.count()};
 }
 
 Text destroyedSentence(const AffectedRecords& list)
 {
     const FigureSum destroyed = sumOfFigure(list, LossFigure::Destroyed);
-    if (destroyed.count == 0) {
+    if (destroyed.count() == 0) {
         return {};
     }
 
     // Transaction markers have offsets too.
     const Text amount = destroyed.isUpperBound()
-                            ? Text{{TR_N("at least %n offsets"), "at least %n offset"}, {}, destroyed.count}
-                            : boundedRecordsPhrase(destroyed.count, CountBound::AtLeast);
-    return sentence(sumOfFigure(list, LossFigure::GoneOrCorrupt).count > 0
+                            ? Text{{TR_N("at least %n offsets"), "at least %n offset"}, {}, destroyed.count()}
+                            : recordsPhrase(RecordCount(destroyed.count(), CountBound::AtLeast));
+    return sentence(sumOfFigure(list, LossFigure::GoneOrCorrupt).count() > 0
                         ? TR("Above the high watermark, the crash has also destroyed %1 of %2.")
                         : TR("The crash has destroyed %1 of %2."),
                     {amount, lossPlacePhrase(destroyed)});
@@ -169,7 +164,7 @@ Text unreadableRecordsSentence(const AffectedRecords& list)
 
 Text lostForGoodSentence(const FigureSum& lost, LostWording wording)
 {
-    if (lost.count == 0) {
+    if (lost.count() == 0) {
         return {};
     }
 
@@ -179,7 +174,7 @@ Text lostForGoodSentence(const FigureSum& lost, LostWording wording)
     if (wording == LostWording::BesidesDiscard && lost.partitions.size() == 1 && offsets.spans().size() == 1) {
         place = sentence(TR("%1 (%2)"), {place, offsetsPhrase(offsets)});
     }
-    return {lostForGoodPattern(wording, /*isExact=*/!lost.isUpperBound()), {arg::text(place)}, lost.count};
+    return {lostForGoodPattern(wording, /*isExact=*/!lost.isUpperBound()), {arg::text(place)}, lost.count()};
 }
 
 std::vector<Text> lossSentences(const AffectedRecords& list)

@@ -6,8 +6,6 @@
 
 namespace core {
 
-/// "40 records", or "up to 40 records".
-Text recordCountPhrase(std::int64_t count, bool isUpperBound);
 /// What log recovery discards. The pattern takes the partition and the count.
 Sentence recoveryDiscardPattern(DiscardCause cause, bool isUpperBound);
 

@@ -181,14 +181,14 @@ Text whatChangeDid(const KnownChange& change)
 
 PastRepair pastRepairOf(const KnownChange& change, std::span<const JournaledReplica> replicas)
 {
-    AffectedTotal saved;
+    RecordCount saved;
     std::vector<Text> failing;
     for (const JournaledReplica& replica : replicas) {
         for (const AffectedEntry& entry : replica.records.entries) {
             const bool wasUnreadable =
                 isLost(entry.state) || entry.state == RecordState::Lacked || entry.state == RecordState::Correctable;
             if (wasUnreadable && endsIntact(entry.after) && entry.after != StateAfter::Refetched) {
-                saved.add(entry);
+                saved += entry.records();
             }
             if (entry.state == RecordState::Misindexed && entry.after == StateAfter::Saved && !entry.offsets.empty()) {
                 failing.push_back(
@@ -202,7 +202,7 @@ PastRepair pastRepairOf(const KnownChange& change, std::span<const JournaledRepl
             .outage = failing.empty()
                           ? Text()
                           : sentence(TR("Until the repair, fetches could fail or stall at %1."), {listPhrase(failing)}),
-            .savedRecords = saved.count};
+            .savedRecords = saved.count()};
 }
 
 } // namespace

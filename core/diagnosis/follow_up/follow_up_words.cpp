@@ -46,7 +46,7 @@ constexpr auto kAftermathWords = std::to_array<AftermathWords>({
 
 /// The records of some follow-ups that have one aftermath.
 struct AftermathSum {
-    AffectedTotal total = {};
+    RecordCount total = {};
     std::map<std::string, OffsetSet> byPartition = {};
 
     AftermathSum(std::span<const FollowUp> followUps, Aftermath aftermath)
@@ -54,18 +54,18 @@ struct AftermathSum {
         for (const FollowUp& followUp : followUps) {
             for (const AffectedEntry& entry : followUp.records.entries) {
                 if (aftermathOf(entry) == aftermath) {
-                    total.add(entry);
+                    total += entry.records();
                     OffsetSet& offsets = byPartition[followUp.records.name];
                     offsets = offsets | entry.offsets;
                 }
             }
         }
         if (aftermath == Aftermath::MaybeSkipped) { // it depends on where each fetch began
-            total.bound = CountBound::UpTo;
+            total = RecordCount(total.count(), CountBound::UpTo);
         }
     }
 
-    TextArg records() const { return arg::text(boundedRecordsPhrase(total.count, total.bound)); }
+    TextArg records() const { return arg::text(recordsPhrase(total)); }
 
     Text place(std::size_t mostRanges) const
     {
@@ -150,7 +150,7 @@ Text recordsOfFollowUps(std::span<const FollowUp> followUps, std::size_t mostRan
 {
     Text text;
     for (const AftermathWords& words : kAftermathWords) {
-        if (const AftermathSum sum(followUps, words.aftermath); sum.total.count > 0) {
+        if (const AftermathSum sum(followUps, words.aftermath); sum.total.count() > 0) {
             text = followedBy(text, sentence(words.withPlace, {sum.records(), sum.place(mostRanges)}));
         }
     }
@@ -183,11 +183,11 @@ const char* eventPatternOf(FollowUp::Source source)
 
 } // namespace
 
-Text permanentLossSentence(AffectedTotal total)
+Text permanentLossSentence(RecordCount total)
 {
     constexpr Sentence kCounted{TR_N("%n records are permanently lost."), "%n record is permanently lost."};
     constexpr Sentence kAtMost{TR_N("Up to %n records are permanently lost."), "Up to %n record is permanently lost."};
-    return {total.bound == CountBound::UpTo ? kAtMost : kCounted, {}, total.count};
+    return {total.bound() == CountBound::UpTo ? kAtMost : kCounted, {}, total.count()};
 }
 
 Text beyondTotalSentence(std::span<const FollowUp> followUps)
@@ -200,19 +200,19 @@ Text beyondTotalSentence(std::span<const FollowUp> followUps)
 
 Text followUpTotal(std::span<const FollowUp> followUps)
 {
-    AffectedTotal total;
+    RecordCount total;
     for (const FollowUp& followUp : countedOnce({followUps.begin(), followUps.end()})) {
         for (const AffectedEntry& entry : followUp.records.entries) {
-            total.add(entry);
+            total += entry.records();
         }
     }
-    if (total.count == 0 && std::ranges::any_of(followUps, hasLostWholeLog)) {
+    if (total.count() == 0 && std::ranges::any_of(followUps, hasLostWholeLog)) {
         return wholeLogsSentence(followUps);
     }
-    if (total.count == 0) {
+    if (total.count() == 0) {
         return sentence(followUps.empty() ? "" : TR("Records may have been lost."));
     }
-    return {{TR_N("%n records need a follow-up."), "%n record needs a follow-up."}, {}, total.count};
+    return {{TR_N("%n records need a follow-up."), "%n record needs a follow-up."}, {}, total.count()};
 }
 
 Text followUpHeadline(const FollowUp& followUp)
@@ -249,9 +249,9 @@ Text exportedRecords(std::span<const FollowUp> followUps, std::size_t mostRanges
 
     // No file of the broker shows whether the export was made.
     const AftermathSum sum(exported, Aftermath::Lost);
-    return sum.total.count == 0 ? Text()
-                                : sentence(TR("Exported first, if the steps were followed: %1 of %2."),
-                                           {sum.records(), sum.place(mostRanges)});
+    return sum.total.count() == 0 ? Text()
+                                  : sentence(TR("Exported first, if the steps were followed: %1 of %2."),
+                                             {sum.records(), sum.place(mostRanges)});
 }
 
 FollowUpAdvice followUpAdvice(const FollowUp& followUp)
@@ -290,7 +290,9 @@ std::vector<Text> followUpLines(std::span<const FollowUp> followUps)
             followedBy(followedBy(followUpEvent(first), recordsOfFollowUps(ofEvent, kMostRangesInLine)), advice));
     }
 
-    const auto hasLoss = [](const auto& event) { return AftermathSum(event.second, Aftermath::Lost).total.count > 0; };
+    const auto hasLoss = [](const auto& event) {
+        return AftermathSum(event.second, Aftermath::Lost).total.count() > 0;
+    };
     if (std::ranges::count_if(byEvent, hasLoss) > 1) {
         lines.insert(lines.begin(), followedBy(permanentLossSentence(AftermathSum(all, Aftermath::Lost).total),
                                                beyondTotalSentence(all)));

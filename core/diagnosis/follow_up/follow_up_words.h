@@ -6,7 +6,7 @@
 namespace core {
 
 /// "60 records are permanently lost."
-Text permanentLossSentence(AffectedTotal total);
+Text permanentLossSentence(RecordCount total);
 /// Follows a total that leaves out an open end, and so is no upper bound. Otherwise empty.
 Text beyondTotalSentence(std::span<const FollowUp> followUps);
 /// "314 records need a follow-up." Empty if there is none.

@@ -31,7 +31,7 @@ Sentence lostTotalPattern(bool hasCorrupt, bool hasMissing, bool isExact)
 
 Text lostTotalSentence(const FigureSum& lost, std::span<const ReplicaAccount> accounts)
 {
-    if (lost.count == 0) {
+    if (lost.count() == 0) {
         return {};
     }
 
@@ -48,7 +48,7 @@ Text lostTotalSentence(const FigureSum& lost, std::span<const ReplicaAccount> ac
     };
     return {lostTotalPattern(someAre(OffsetState::Corrupt), someAre(OffsetState::Missing), !lost.isUpperBound()),
             {arg::text(lossPlacePhrase(lost))},
-            lost.count};
+            lost.count()};
 }
 
 Text misindexedTotalSentence(const Assessment& assessment, const Incident& incident)
@@ -58,7 +58,7 @@ Text misindexedTotalSentence(const Assessment& assessment, const Incident& incid
                            ? cause.consumers->total(FetchEffect::Kind::Skips)
                            : std::nullopt;
     const FigureSum all = sumOfFigure(assessment.verdict.affected(), LossFigure::Misindexed);
-    if (!skips || all.count <= skips->records) {
+    if (!skips || all.count() <= skips->records) {
         return {};
     }
     return sentenceAboutFigure(TR("In total, wrong indexes put %1 of %2 at risk."), all);
@@ -70,7 +70,7 @@ Text lackedTotalSentence(const FigureSum& lacked)
                               "%n record of %1 is missing or corrupt on a replica."};
     constexpr Sentence kAtMost{TR_N("Up to %n records of %1 are missing or corrupt on a replica."),
                                "Up to %n record of %1 is missing or corrupt on a replica."};
-    return {lacked.isUpperBound() ? kAtMost : kExact, {arg::text(lossPlacePhrase(lacked))}, lacked.count};
+    return {lacked.isUpperBound() ? kAtMost : kExact, {arg::text(lossPlacePhrase(lacked))}, lacked.count()};
 }
 
 bool titleCountsDamage(const Assessment& assessment, const Incident& incident)

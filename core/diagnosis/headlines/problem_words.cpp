@@ -64,11 +64,11 @@ public:
         if (harm_ == ProblemHarm::Outage || losesTopics || cause_.has(Trait::ComesFirst)) {
             return {title, {discard, lostSentence(LostWording::WithPlace)}};
         }
-        if (discarded_.count == 0 && harm_ == ProblemHarm::ImminentLoss && cause_.has(Trait::SpreadsIfLeader)) {
+        if (discarded_.count() == 0 && harm_ == ProblemHarm::ImminentLoss && cause_.has(Trait::SpreadsIfLeader)) {
             const Text spreads = sentence(TR("Its election makes the other replicas delete their copies too."));
             return {followedBy(withLostRecords(title), spreads)};
         }
-        if (discarded_.count == 0 || (harm_ != ProblemHarm::ImminentLoss && harm_ != ProblemHarm::RiskOfLoss)) {
+        if (discarded_.count() == 0 || (harm_ != ProblemHarm::ImminentLoss && harm_ != ProblemHarm::RiskOfLoss)) {
             return {withLostRecords(title), {discard}};
         }
         return isOfElection() ? aboutElection(title) : aboutRecovery(title);
@@ -91,8 +91,8 @@ private:
     /// Whether only a backup can have any of the missing records.
     bool isLossFinal() const
     {
-        const bool isAllProven = lost_.count == missing_.count;
-        return missing_.count > 0 && isAllProven &&
+        const bool isAllProven = lost_.count() == missing_.count();
+        return missing_.count() > 0 && isAllProven &&
                std::ranges::all_of(missing_.partitions, &AffectedPartition::isLossFinal);
     }
 
@@ -123,13 +123,13 @@ private:
             return {followedBy(withLostRecords(title), warning), {discardSentence(discarded_)}};
         }
 
-        const std::int64_t deleted = std::max(missing_.count, isHeld ? 0 : incident_.first.harm.records);
+        const std::int64_t deleted = std::max(missing_.count(), isHeld ? 0 : incident_.first.harm.records);
         const bool isCounted = areAllHeldFilesCounted();
-        if (isCounted && isHeld && lost_.count > deleted) { // only the files beside the segments tell their offsets
+        if (isCounted && isHeld && lost_.count() > deleted) { // only the files beside the segments tell their offsets
             return {{{TR_N("Do not stop the broker: up to %n deleted records can probably be rescued."),
                       "Do not stop the broker: up to %n deleted record can probably be rescued."},
                      {},
-                     lost_.count},
+                     lost_.count()},
                     {title, discardSentence(discarded_)}};
         }
         if (deleted == 0 || !isCounted) {
@@ -152,7 +152,7 @@ private:
         if (discardedByElection(titled) == 0) {
             return {followedBy(withLostRecords(title), discardSentence(discarded_))};
         }
-        if (discardedByElection(titled) == discarded_.count) {
+        if (discardedByElection(titled) == discarded_.count()) {
             return {followedBy(title, lost)};
         }
 
@@ -163,7 +163,7 @@ private:
         }
         TextArg places = arg::text(placesOfDiscardPhrase(discarded_));
         places.key = "dir";
-        return {followedBy(Text{titled.titleFrom->consequence, {places}, discarded_.count}, lost)};
+        return {followedBy(Text{titled.titleFrom->consequence, {places}, discarded_.count()}, lost)};
     }
 
     /// Log recovery also discards the corrupt batch at which it truncates, so the two counts can overlap.
@@ -171,7 +171,7 @@ private:
     {
         const Text discard = discardSentence(discarded_);
         const Text destroyed = destroyedSentence(own_);
-        if (missing_.count == 0 || harm_ == ProblemHarm::RiskOfLoss) {
+        if (missing_.count() == 0 || harm_ == ProblemHarm::RiskOfLoss) {
             const bool hasOwnConsequence = cause_.titleFrom != nullptr;
             return {discard, {hasOwnConsequence ? title : Text(), lostSentence(LostWording::WithPlace), destroyed}};
         }
@@ -181,25 +181,25 @@ private:
             const OffsetSet missing = recordsInFigure(*each, LossFigure::GoneOrCorrupt).offsets;
             inBoth += commonOffsets(missing, each->discard.offsets).size();
         }
-        if (inBoth >= missing_.count) {
+        if (inBoth >= missing_.count()) {
             const Sentence corrupt{TR_N("%n of them are corrupt."), "%n of them is corrupt."};
             const Sentence lost{TR_N("%n of them are corrupt, and lost unless you have a backup."),
                                 "%n of them is corrupt, and lost unless you have a backup."};
-            return {followedBy(discard, Text{isLossFinal() ? lost : corrupt, {}, missing_.count}), {destroyed}};
+            return {followedBy(discard, Text{isLossFinal() ? lost : corrupt, {}, missing_.count()}), {destroyed}};
         }
 
         const Text more = sentence(discarded_.isUpperBound() ? TR("A start without the repair discards up to %1 more.")
                                                              : TR("A start without the repair discards %1 more."),
-                                   {arg::count(discarded_.count - inBoth)});
+                                   {arg::count(discarded_.count() - inBoth)});
         const Text lost = lostSentence(LostWording::WithPlace);
-        return {discarded_.count > inBoth ? followedBy(lost, more) : lost, {destroyed}};
+        return {discarded_.count() > inBoth ? followedBy(lost, more) : lost, {destroyed}};
     }
 
     /// The title with the records that are gone already, unless it counts them.
     Text withLostRecords(const Text& title) const
     {
         Text destroyed = destroyedSentence(own_);
-        if (lost_.count == 0) {
+        if (lost_.count() == 0) {
             if (!destroyed.empty() && harm_ == ProblemHarm::Lost) {
                 return destroyed;
             }
@@ -225,11 +225,11 @@ private:
     bool isCountedBy(const Finding& titled) const
     {
         const auto says = [this](const std::optional<TextArg>& count) {
-            return count && count->number == missing_.count;
+            return count && count->number == missing_.count();
         };
         const bool namesBothEnds = titled.has(Trait::OffsetGap) && says(titled.evidence.find("missingOffsets"));
         return says(titled.facts.find(kPluralFact)) || namesBothEnds ||
-               acknowledgedInCorruptEnd(cause_) == missing_.count;
+               acknowledgedInCorruptEnd(cause_) == missing_.count();
     }
 
     /// The total of several partitions, whose records another replica has. Empty for one partition.

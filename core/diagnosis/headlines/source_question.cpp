@@ -180,7 +180,7 @@ public:
 
         // The title is that of only the worst of the problems that were joined.
         const AffectedRecords& affected = assessment_.verdict.affected();
-        if (asked.decidesLoss && sumOfFigure(affected, LossFigure::Discarded).count > incident_.first.harm.records) {
+        if (asked.decidesLoss && sumOfFigure(affected, LossFigure::Discarded).count() > incident_.first.harm.records) {
             const FigureSum discarded = sumOfFigure(affected, LossFigure::DiscardedBesidesDestroyed);
             asked.ifNo = twoSentences(asked.ifNo, discardSentence(discarded));
         }

@@ -13,6 +13,7 @@
 #include "core/diagnosis/catalogue/finding_sets.h"
 #include "core/diagnosis/incidents/first_minutes.h"
 #include "core/diagnosis/incidents/verdict.h"
+#include "core/diagnosis/offsets/affected_names.h"
 
 namespace core {
 
@@ -196,7 +197,7 @@ private:
 
     TextArg discarded(std::int64_t records) const
     {
-        return arg::text(recordCountPhrase(records, outlook_.isUpperBound()));
+        return arg::text(recordsPhrase(RecordCount::ofOffsets(records, !outlook_.isUpperBound())));
     }
 
     TextArg briefCount(std::int64_t records) const

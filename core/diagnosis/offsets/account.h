@@ -124,7 +124,7 @@ struct AccountRange {
     std::vector<Witness> witnesses = {};
     bool inConfluentTier = false; // tiered in Confluent's own format, so no upload can be verified
     /// Its records, as the list of affected records counts them. Only listed_account.h sets this.
-    std::optional<AffectedTotal> listed = {};
+    std::optional<RecordCount> listed = {};
 
     /// The first witness of this kind, or null.
     const Witness* witness(Witness::Kind kind) const;

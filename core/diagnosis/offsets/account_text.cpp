@@ -103,12 +103,12 @@ Text withBoundOfCount(const Text& phrase, CountBound bound)
 
 SumPart sumPartOf(const AccountRange& range)
 {
-    const AffectedTotal total = range.listed.value_or(AffectedTotal{.count = range.offsets.size() - range.holes});
+    const RecordCount total = range.listed.value_or(RecordCount(range.offsets.size() - range.holes));
     return {.state = range.state,
             .unless = range.unless,
-            .offsets = total.count,
+            .offsets = total.count(),
             .inferred = range.inferred && range.state != OffsetState::Readable,
-            .bound = total.bound};
+            .bound = total.bound()};
 }
 
 std::vector<SumPart> sumParts(const Account& account)
@@ -120,13 +120,13 @@ std::vector<SumPart> sumParts(const Account& account)
             return;
         }
         SumPart& total = totals[{part.unless, part.state}];
-        AffectedTotal sum{total.offsets, total.bound};
-        sum.add({.count = part.offsets, .bound = part.bound});
+        RecordCount sum(total.offsets, total.bound);
+        sum += RecordCount(part.offsets, part.bound);
         total = {.state = part.state,
                  .unless = part.unless,
-                 .offsets = sum.count,
+                 .offsets = sum.count(),
                  .inferred = total.inferred || part.inferred,
-                 .bound = sum.bound};
+                 .bound = sum.bound()};
     };
 
     for (const AccountRange& range : account.ranges) {

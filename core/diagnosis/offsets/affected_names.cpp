@@ -67,12 +67,12 @@ const StateAfterRow& namesOf(StateAfter after)
     return kStateAfterRows.at(static_cast<std::size_t>(after));
 }
 
-Text boundedRecordsPhrase(std::int64_t count, CountBound bound)
+Text recordsPhrase(const RecordCount& records)
 {
     constexpr std::array kPatterns{Sentence{TR_N("%n records"), "%n record"},
                                    Sentence{TR_N("up to %n records"), "up to %n record"},
                                    Sentence{TR_N("at least %n records"), "at least %n record"}};
-    return {kPatterns.at(static_cast<std::size_t>(bound)), {}, count};
+    return {kPatterns.at(static_cast<std::size_t>(records.bound())), {}, records.count()};
 }
 
 Text openEndSentence(const std::string& partition, Offset from)

@@ -26,7 +26,7 @@ const RecordStateRow& namesOf(RecordState state);
 const StateAfterRow& namesOf(StateAfter after);
 
 /// "40 records", "up to 40 records" or "at least 40 records".
-Text boundedRecordsPhrase(std::int64_t count, CountBound bound);
+Text recordsPhrase(const RecordCount& records);
 
 /// Says that a partition may have lost records from this offset on, which no file counts.
 Text openEndSentence(const std::string& partition, Offset from);

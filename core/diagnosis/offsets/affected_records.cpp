@@ -77,10 +77,10 @@ void AffectedPartition::add(AffectedEntry entry)
         return;
     }
 
-    AffectedTotal total{place->count, place->bound};
-    total.add(entry);
-    place->count = total.count;
-    place->bound = total.bound;
+    RecordCount total = place->records();
+    total += entry.records();
+    place->count = total.count();
+    place->bound = total.bound();
     place->offsets = place->offsets | entry.offsets;
     std::ranges::copy(entry.written, std::back_inserter(place->written));
     for (ReplicaOffsets& replica : entry.replicas) {
@@ -92,15 +92,15 @@ void AffectedPartition::add(AffectedEntry entry)
 
 std::pair<std::int64_t, std::int64_t> AffectedPartition::weight() const
 {
-    AffectedTotal lostOrDiscardable;
-    AffectedTotal all;
+    RecordCount lostOrDiscardable;
+    RecordCount all;
     for (const AffectedEntry& entry : entries) {
         if (entry.state <= RecordState::Discardable) {
-            lostOrDiscardable.add(entry);
+            lostOrDiscardable += entry.records();
         }
-        all.add(entry);
+        all += entry.records();
     }
-    return {lostOrDiscardable.count, all.count};
+    return {lostOrDiscardable.count(), all.count()};
 }
 
 OffsetSet AffectedPartition::offsets() const
@@ -180,15 +180,6 @@ std::vector<const AffectedPartition*> AffectedRecords::worstFirst() const
     std::ranges::transform(partitions, sorted.begin(), [](const AffectedPartition& each) { return &each; });
     std::ranges::stable_sort(sorted, std::greater(), &AffectedPartition::weight);
     return sorted;
-}
-
-void AffectedTotal::add(const AffectedEntry& entry)
-{
-    count += std::clamp<std::int64_t>(entry.count, 0, INT64_MAX - count);
-    // With both bounds, the sum is at most so many of the records that the files show.
-    if (bound != CountBound::UpTo && entry.bound != CountBound::Exact) {
-        bound = entry.bound;
-    }
 }
 
 } // namespace core

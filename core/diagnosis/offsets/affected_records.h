@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/diagnosis/offsets/offset_set.h"
+#include "core/diagnosis/offsets/record_count.h"
 
 namespace core {
 
@@ -63,8 +64,6 @@ constexpr bool endsIntact(StateAfter after)
     return after == StateAfter::Saved || after == StateAfter::Refetched || after >= StateAfter::SavedAfterSkip;
 }
 
-enum class CountBound : std::uint8_t { Exact, UpTo, AtLeast };
-
 /// When the records at some offsets were written.
 struct DatedSpan {
     OffsetSpan offsets = {};
@@ -103,6 +102,7 @@ struct AffectedEntry {
     /// False if the list only names a possible loss, which no figure may state (loss_figures.h); not in JSON.
     bool isInFigures = true;
 
+    RecordCount records() const { return RecordCount(count, bound); }
     bool hasUnknownOffsets() const { return count > offsets.size(); }
     /// The offsets that have this state on the replica in this log dir.
     OffsetSet offsetsOn(std::size_t logDir) const;
@@ -173,14 +173,6 @@ struct AffectedRecords {
     /// Those first that lose most, now or at a start.
     std::vector<const AffectedPartition*> worstFirst() const;
     friend bool operator==(const AffectedRecords&, const AffectedRecords&) = default;
-};
-
-/// The sum of some entries. It stops at INT64_MAX.
-struct AffectedTotal {
-    std::int64_t count = 0;
-    CountBound bound = CountBound::Exact;
-
-    void add(const AffectedEntry& entry);
 };
 
 } // namespace core

@@ -74,10 +74,9 @@ void shareOutEntry(const AffectedEntry& entry, std::vector<AccountRange>& ranges
         }
 
         // The offsets that no entry has keep counting as one record each.
-        AffectedTotal total = range.listed.value_or(AffectedTotal{.count = range.offsets.size()});
-        total.count = std::max<std::int64_t>(total.count - inside, 0);
-        total.add({.count = std::min(entry.count, inside), .bound = bound});
-        range.listed = total;
+        const RecordCount before = range.listed.value_or(RecordCount(range.offsets.size()));
+        range.listed = RecordCount(before.count() - inside, before.bound());
+        *range.listed += RecordCount(std::min(entry.count, inside), bound);
     }
 }
 

@@ -9,16 +9,16 @@ namespace {
 AffectedEntry joinEntriesInFigure(const AffectedPartition& partition, LossFigure figure)
 {
     AffectedEntry joined{.isAboveWatermark = figure == LossFigure::Destroyed};
-    AffectedTotal total;
+    RecordCount total;
     for (const AffectedEntry& entry : partition.entries) {
         if (isInFigure(entry, figure)) {
-            joined.state = total.count == 0 ? entry.state : joined.state;
+            joined.state = total.count() == 0 ? entry.state : joined.state;
             joined.offsets = joined.offsets | entry.offsets;
-            total.add(entry);
+            total += entry.records();
         }
     }
-    joined.count = total.count;
-    joined.bound = total.bound;
+    joined.count = total.count();
+    joined.bound = total.bound();
     return joined;
 }
 
@@ -75,7 +75,7 @@ AffectedEntry recordsInFigure(const AffectedPartition& partition, LossFigure fig
 
 void FigureSum::join(const FigureSum& other)
 {
-    add({.count = other.count, .bound = other.bound});
+    *this += other;
 
     // The list is one vector, so the order of the addresses is that of the names.
     std::vector<const AffectedPartition*> both;
@@ -88,7 +88,7 @@ FigureSum sumOfFigure(const AffectedRecords& list, LossFigure figure)
     FigureSum sum;
     for (const AffectedPartition& partition : list.partitions) {
         if (const AffectedEntry records = recordsInFigure(partition, figure); records.count > 0) {
-            sum.add(records);
+            sum += records.records();
             sum.partitions.push_back(&partition);
         }
     }

@@ -29,10 +29,9 @@ bool isInFigure(const AffectedEntry& entry, LossFigure figure);
 AffectedEntry recordsInFigure(const AffectedPartition& partition, LossFigure figure);
 
 /// A figure of all partitions. It points into the list that it was made from.
-struct FigureSum : AffectedTotal {
+struct FigureSum : RecordCount {
     std::vector<const AffectedPartition*> partitions = {}; // those that add to it, by name
 
-    bool isUpperBound() const { return bound == CountBound::UpTo; }
     /// Adds another figure of the same list.
     void join(const FigureSum& other);
 };

@@ -98,29 +98,29 @@ Offset ComparedPartition::firstLackedBy(std::size_t replica) const
     return lacked.empty() ? state(replica).end : lacked.first();
 }
 
-ComparedPartition::RecordCount ComparedPartition::recordsAt(std::size_t replica, OffsetSpan offsets) const
+RecordCount ComparedPartition::recordsAt(std::size_t replica, OffsetSpan offsets) const
 {
     if (offsets.from >= state(replica).facts.cleanedBelow()) {
-        return {.count = offsets.size()};
+        return RecordCount(offsets.size());
     }
     if (!details_.countRecords) {
-        return {.count = offsets.size(), .isExact = false};
+        return RecordCount(offsets.size(), CountBound::UpTo);
     }
-    return {.count = details_.countRecords(replica, offsets)};
+    return RecordCount(details_.countRecords(replica, offsets));
 }
 
 /// Each replica is compacted on its own, so each has another number. That of the first which has them all is taken.
-ComparedPartition::RecordCount ComparedPartition::recordsOfHistoryAt(const OffsetSet& offsets) const
+RecordCount ComparedPartition::recordsOfHistoryAt(const OffsetSet& offsets) const
 {
     RecordCount total;
     for (const OffsetSpan& span : offsets.spans()) {
-        RecordCount ofSpan{.count = span.size(), .isExact = span.from >= partition_.cleanedBelowOnAny()};
-        for (std::size_t replica = 0; replica < partition_.replicas.size() && !ofSpan.isExact; ++replica) {
+        RecordCount ofSpan = RecordCount::ofOffsets(span.size(), span.from >= partition_.cleanedBelowOnAny());
+        for (std::size_t replica = 0; replica < partition_.replicas.size() && !ofSpan.isExact(); ++replica) {
             if (!needs(replica).otherTopic && hasIntact(replica, span)) {
                 ofSpan = recordsAt(replica, span);
             }
         }
-        total = {.count = total.count + ofSpan.count, .isExact = total.isExact && ofSpan.isExact};
+        total += ofSpan;
     }
     return total;
 }
@@ -252,10 +252,10 @@ void ComparedPartition::warnOfDiscard(FindingDraft& draft, std::size_t replica, 
     const OffsetSet discarded = outcome_.discardedFrom(cut);
     const OffsetSet acknowledged = discarded.below(outcome_.acknowledged);
     const RecordCount records = recordsOfHistoryAt(discarded);
-    draft.variant(acknowledged.empty() ? "discard-unconfirmed" : "discard").plural(records.count);
+    draft.variant(acknowledged.empty() ? "discard-unconfirmed" : "discard").plural(records.count());
     if (!acknowledged.empty() && acknowledged != discarded) {
-        draft.variant(records.isExact ? "discard-mixed" : "discard-mixed-at-most");
-    } else if (!acknowledged.empty() && !records.isExact) {
+        draft.variant(records.isExact() ? "discard-mixed" : "discard-mixed-at-most");
+    } else if (!acknowledged.empty() && !records.isExact()) {
         draft.variant("discard-at-most");
     }
 

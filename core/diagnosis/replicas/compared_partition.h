@@ -3,6 +3,7 @@
 // lost, and the sentences and variants that several kinds of finding use. Internal to reportReplicas().
 
 #include "core/diagnosis/catalogue/finding_draft.h"
+#include "core/diagnosis/offsets/record_count.h"
 #include "core/diagnosis/replicas/replica_findings.h"
 
 namespace core {
@@ -38,10 +39,6 @@ public:
     bool hasRewritableMarkers() const { return hasRewritableMarkers_; }
 
     /// A compacted log has fewer records than offsets. Without its files, the offsets are only an upper bound.
-    struct RecordCount {
-        std::int64_t count = 0;
-        bool isExact = true;
-    };
     /// Counts the records that this replica has at these offsets.
     RecordCount recordsAt(std::size_t replica, OffsetSpan offsets) const;
     /// Counts the records of the partition's history at these offsets, which must be intact on some replica.

@@ -110,9 +110,9 @@ void judgeDivergedRecords(FindingDraft& draft, const ComparedPartition& compared
     } else {
         // Only a checkpoint proves that the records were acknowledged.
         draft.severity = state.highWatermark ? Severity::Loss : Severity::Wrong;
-        const ComparedPartition::RecordCount records = compared.recordsAt(replica, {divergedAt, acknowledgedEnd});
-        draft.variant("only-copy").plural(records.count);
-        if (!records.isExact) {
+        const RecordCount records = compared.recordsAt(replica, {divergedAt, acknowledgedEnd});
+        draft.variant("only-copy").plural(records.count());
+        if (!records.isExact()) {
             draft.variant("only-copy-at-most");
         }
     }

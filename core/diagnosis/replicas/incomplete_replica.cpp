@@ -337,10 +337,9 @@ private:
     void describeGap()
     {
         draft_.severity = Severity::Loss;
-        const ComparedPartition::RecordCount records =
-            compared_.recordsOfHistoryAt(damagedOffsetsOf(compared_, replica_));
-        draft_.variant("gap").plural(records.count);
-        if (!records.isExact) {
+        const RecordCount records = compared_.recordsOfHistoryAt(damagedOffsetsOf(compared_, replica_));
+        draft_.variant("gap").plural(records.count());
+        if (!records.isExact()) {
             draft_.variant("gap-at-most");
         }
     }

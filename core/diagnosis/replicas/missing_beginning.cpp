@@ -112,11 +112,11 @@ std::optional<FindingDraft> earlierStartFinding(const ComparedPartition& compare
         return std::nullopt;
     }
 
-    const ComparedPartition::RecordCount records = compared.recordsAt(replica, offsets);
+    const RecordCount records = compared.recordsAt(replica, offsets);
     FindingDraft draft = compared.draftAbout(replica, "replica-starts-earlier", Severity::Loss);
     draft.fact("offset", offsets.from).fact("lastOffset", offsets.to + -1).fact("otherLogStart", offsets.to);
-    draft.plural(records.count);
-    if (!records.isExact || !compared.state(replica).holes.empty()) {
+    draft.plural(records.count());
+    if (!records.isExact() || !compared.state(replica).holes.empty()) {
         draft.variant("put-back-at-most");
     }
     return draft;

@@ -22,7 +22,7 @@ bool canStartCostRecords(const Assessment& assessment)
     const auto harmsPeers = [](const BrokerPermission& each) { return each.peers.state == StartState::Unsafe; };
     return std::ranges::any_of(assessment.startPermission.brokers, harmsPeers) ||
            std::ranges::count(assessment.findings, Severity::Loss, &Finding::severity) > 0 ||
-           sumOfFigure(assessment.verdict.affected(), LossFigure::Discarded).count > 0;
+           sumOfFigure(assessment.verdict.affected(), LossFigure::Discarded).count() > 0;
 }
 
 bool advisesCopyOfReplica(const Finding& finding)

@@ -33,6 +33,7 @@
 #include "core/diagnosis/log_answers/answer_lines.h"
 #include "core/diagnosis/log_answers/recent_deletions.h"
 #include "core/diagnosis/offsets/account_text.h"
+#include "core/diagnosis/offsets/affected_names.h"
 #include "core/diagnosis/permission/permission_words.h"
 #include "core/diagnosis/replicas/replica_findings.h"
 #include "core/diagnosis/replicas/replica_phrases.h"
@@ -759,7 +760,7 @@ private:
     {
         const std::optional<TextArg> count = cause.facts.find(kPluralFact);
         if (count && cause.has(Trait::Replicas) && cause.severity == Severity::Loss) {
-            return say(recordCountPhrase(count->number, countsAtMost(cause)));
+            return say(recordsPhrase(RecordCount::ofOffsets(count->number, !countsAtMost(cause))));
         }
         std::optional<TextArg> first = cause.evidence.find("firstMissing");
         if (!first && !cause.places.empty() && cause.places.front().offset) {

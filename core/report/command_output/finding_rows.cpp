@@ -202,7 +202,7 @@ void writeLoss(JsonWriter& json, const AffectedRecords& affected)
     FigureSum all;
     for (const auto& [name, figure] : kFigures) {
         const FigureSum sum = sumOfFigure(affected, figure);
-        json.member(name, sum.count);
+        json.member(name, sum.count());
         all.join(sum);
     }
 

@@ -70,30 +70,22 @@ RecordCount countOf(std::span<const DamagedRecords> ranges)
 {
     RecordCount count;
     for (const DamagedRecords& range : ranges) {
-        // Offsets come from untrusted files, so their sum could overflow.
-        const std::int64_t room = INT64_MAX - count.offsets;
-        count.offsets += std::min(range.size(), room);
-        count.onlyRecords = count.onlyRecords && range.onlyRecords;
+        count += RecordCount::ofOffsets(range.size(), range.onlyRecords);
     }
     return count;
 }
 
-Text recordsPhrase(RecordCount count)
-{
-    return recordCountPhrase(count.offsets, /*isUpperBound=*/!count.onlyRecords);
-}
-
 Text recordsOrOffsetsPhrase(RecordCount count)
 {
-    if (count.onlyRecords) {
+    if (count.isExact()) {
         return recordsPhrase(count);
     }
-    return Text{{TR_N("the records at %n offsets"), "the record at %n offset"}, {}, count.offsets};
+    return Text{{TR_N("the records at %n offsets"), "the record at %n offset"}, {}, count.count()};
 }
 
 Text atMostUnlessExact(Text phrase, RecordCount count)
 {
-    if (count.onlyRecords) {
+    if (count.isExact()) {
         return phrase;
     }
     return sentence(TR("at most %1"), {phrase});
@@ -113,7 +105,7 @@ Text recordsByStatePhrase(std::span<const DamagedRecords> ranges)
 
         if (!ofKind.empty()) {
             const RecordCount count = countOf(ofKind);
-            phrases.push_back(atMostUnlessExact({kind.words, {}, count.offsets}, count));
+            phrases.push_back(atMostUnlessExact({kind.words, {}, count.count()}, count));
         }
     }
     // Ranges in a state that has no words of its own are counted as plain "records".

@@ -2,21 +2,14 @@
 // The words for ranges of damaged records: how many they are, and when they were written. Plans and reports share
 // them, so that both describe a loss alike.
 
+#include "core/diagnosis/offsets/affected_names.h"
 #include "core/report/plan/damaged_records.h"
 
 namespace core {
 
 /// A number of offsets, which is the number of their records or an upper bound for it.
-struct RecordCount {
-    std::int64_t offsets = 0;
-    bool onlyRecords = true; // no offset was a transaction marker or compacted, so the number is exact
-};
-
 /// Adds up the offsets of the ranges. The sum stops at INT64_MAX.
 RecordCount countOf(std::span<const DamagedRecords> ranges);
-
-/// Returns "17 records", or "up to 17 records" if the count is not exact.
-Text recordsPhrase(RecordCount count);
 
 /// Returns "17 records", or "the records at 17 offsets" if the count is not exact. This is for sentences in which "up
 /// to" would seem to doubt the action, and not the number.

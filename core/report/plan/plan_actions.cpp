@@ -20,7 +20,7 @@ namespace {
 Text correctedRecordsPhrase(std::span<const DamagedRecords> ranges)
 {
     const RecordCount count = countOf(ranges);
-    return count.onlyRecords ? recordsPhrase(count) : sentence(TR("unreadable records"));
+    return count.isExact() ? recordsPhrase(count) : sentence(TR("unreadable records"));
 }
 
 /// Says what the copies do if their offsets were neither corrupt nor missing in the target, so none is "recovered".
@@ -53,7 +53,7 @@ bool copiesAddUpTo(const PlanSummary& summary, RecordCount count)
     for (const CopiedBatches& copy : summary.copies) {
         offsets += std::min(copy.offsets.size(), INT64_MAX - offsets);
     }
-    return count.onlyRecords && offsets == count.offsets;
+    return count.isExact() && offsets == count.count();
 }
 
 bool copiesRecoverOffsetsIn(const PlanSummary& summary, OffsetState state)
@@ -92,12 +92,12 @@ Text lossOfRecordsSentence(const PlanSummary& summary)
 {
     const Text discarded = discardedPhrase(summary);
     const RecordCount missing = countOf(onlyMissing(summary.lost));
-    if (missing.offsets == 0) {
+    if (missing.count() == 0) {
         return discarded.empty() ? Text() : sentence(TR("Discard %1."), {discarded});
     }
 
     const TextArg alreadyMissing = arg::text(atMostUnlessExact(
-        {{TR_N("%n records that are already missing"), "%n record that is already missing"}, {}, missing.offsets},
+        {{TR_N("%n records that are already missing"), "%n record that is already missing"}, {}, missing.count()},
         missing));
     if (discarded.empty()) {
         return sentence(TR("Accept the loss of %1."), {alreadyMissing});

@@ -126,8 +126,7 @@ private:
         for (const DamagedRecords& range : lost) {
             const std::int64_t unlisted = (OffsetSet({range.offsets}) - counted[range.partition]).size();
             if (unlisted > 0) {
-                balance_.lost.records.add(
-                    {.count = unlisted, .bound = range.onlyRecords ? CountBound::Exact : CountBound::UpTo});
+                balance_.lost.records += RecordCount::ofOffsets(unlisted, range.onlyRecords);
             }
         }
         balance_.discardsRecords = !exceptMissing(lost).empty();
@@ -139,7 +138,7 @@ private:
         OffsetSet counted;
         for (const AffectedEntry& entry : listed.entries) {
             if (const AffectedEntry part = entry.within(offsets); part.count > 0 && !entry.hasUnknownOffsets()) {
-                balance_.lost.records.add(part);
+                balance_.lost.records += part.records();
                 counted = counted | part.offsets;
             }
         }
@@ -193,7 +192,7 @@ private:
                 others.otherLosses.push_back(lost);
             }
             if (lost.records > 0) {
-                balance_.lost.records.add({.count = static_cast<std::int64_t>(lost.records)});
+                balance_.lost.records += RecordCount(static_cast<std::int64_t>(lost.records));
                 balance_.discardsRecords = true;
             }
         }
@@ -241,8 +240,7 @@ private:
 
     void addRestored()
     {
-        const RecordCount count = countOf(summary_.recovered());
-        balance_.restored.records = {count.offsets, count.onlyRecords ? CountBound::Exact : CountBound::UpTo};
+        balance_.restored.records = countOf(summary_.recovered());
 
         std::vector<Text> lines;
         for (const PlanSummary::Correction& correction : summary_.corrections) {
@@ -288,7 +286,7 @@ private:
     void addKept()
     {
         const std::map<std::string, const Account*> accounts = accountsAfter();
-        AffectedTotal total;
+        RecordCount total;
         std::vector<Text> phrases;
         for (const std::string& partition : changedDirs_) {
             const auto found = accounts.find(partition);
@@ -299,9 +297,9 @@ private:
             const bool isWhole = !balance_.lostOffsets.contains(partition) &&
                                  std::ranges::none_of(found->second->ranges, &AccountRange::isUnexplained) &&
                                  balance_.otherLosses.empty();
-            total.add({.count = records});
+            total += RecordCount(records);
             phrases.push_back(sentence(isWhole ? TR("all %2 in %1") : TR("%2 in %1"),
-                                       {arg::path(partition), recordsPhrase({.offsets = records})}));
+                                       {arg::path(partition), recordsPhrase(RecordCount(records))}));
         }
         balance_.kept.records = total;
         if (phrases.size() > 1) {
@@ -329,18 +327,18 @@ private:
     /// An index is not rebuilt while its segment has corrupt bytes, for instance.
     Text stillMisindexedSentence() const
     {
-        AffectedTotal total;
+        RecordCount total;
         for (const PlanSummary::Replica& replica : summary_.replicas) {
             for (const AffectedEntry& entry : unchangedByPlan(replica, summary_.affected).entries) {
                 if (entry.state == RecordState::Misindexed) {
-                    total.add(entry);
+                    total += entry.records();
                 }
             }
         }
-        if (total.count == 0) {
+        if (total.count() == 0) {
             return {};
         }
-        return sentence(TR("A wrong index still puts %1 at risk."), {boundedRecordsPhrase(total.count, total.bound)});
+        return sentence(TR("A wrong index still puts %1 at risk."), {recordsPhrase(total)});
     }
 
     void addRemaining()

@@ -8,7 +8,7 @@ namespace core {
 
 /// One side of the balance. Without a count and a text, there is nothing to say.
 struct BalanceItem {
-    AffectedTotal records = {};
+    RecordCount records = {};
     Text text = {};
     std::vector<Text> details = {}; // a line for each of the first ranges
 };

@@ -61,7 +61,7 @@ Text amountOfCopy(const CopiedBatches& copy, const PlanSummary::Replica* target)
     if (target == nullptr || !hasRecordAtEachOffset(target->after, copy.offsets)) {
         return sentence("%1", {size});
     }
-    return sentence(TR("%1, %2"), {recordsPhrase({.offsets = copy.offsets.size()}), size});
+    return sentence(TR("%1, %2"), {recordsPhrase(RecordCount(copy.offsets.size())), size});
 }
 
 Sentence damagedShareFormat(std::int64_t corrupt, std::int64_t missing)

@@ -82,7 +82,7 @@ RangeTable PlanRemainder::tableOf(std::span<const DamagedRecords> ranges, std::s
     if (listed < ranges.size()) {
         table.unlisted = {{TR_N("%n more offsets are not listed."), "%n more offset is not listed."},
                           {},
-                          countOf(ranges.subspan(listed)).offsets};
+                          countOf(ranges.subspan(listed)).count()};
     }
     return table;
 }

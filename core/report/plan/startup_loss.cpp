@@ -104,22 +104,22 @@ Text remainingRiskSentence(const PlanSummary& summary)
     }
     shown.erase(nullptr);
 
-    AffectedTotal total;
+    RecordCount total;
     for (const AffectedPartition* const partition : shown) {
         for (const AffectedEntry& entry : partition->entries) {
             if (entry.state == RecordState::Misindexed && entry.after == StateAfter::Unchanged) {
-                total.add(entry);
+                total += entry.records();
             }
         }
     }
-    return total.count == 0 ? Text()
-                            : sentence(TR("After this plan, a wrong index still puts %1 at risk."),
-                                       {boundedRecordsPhrase(total.count, total.bound)});
+    return total.count() == 0
+               ? Text()
+               : sentence(TR("After this plan, a wrong index still puts %1 at risk."), {recordsPhrase(total)});
 }
 
 Text startupLossSentence(const PlanSummary& summary)
 {
-    if (sumOfFigure(summary.lossWithoutRepair, LossFigure::DiscardedBesidesDestroyed).count == 0) {
+    if (sumOfFigure(summary.lossWithoutRepair, LossFigure::DiscardedBesidesDestroyed).count() == 0) {
         return {};
     }
     const FigureSum loss = sumOfFigure(summary.lossWithoutRepair, LossFigure::Discarded);
@@ -131,7 +131,7 @@ Text startupLossSentence(const PlanSummary& summary)
 
 Text startupLossOutcomeSentence(const PlanSummary& summary)
 {
-    const std::int64_t before = sumOfFigure(summary.lossWithoutRepair, LossFigure::Discarded).count;
+    const std::int64_t before = sumOfFigure(summary.lossWithoutRepair, LossFigure::Discarded).count();
     if (before == 0) {
         return {};
     }
@@ -140,10 +140,10 @@ Text startupLossOutcomeSentence(const PlanSummary& summary)
     }
 
     const FigureSum remaining = sumOfFigure(*summary.lossAfterRepair, LossFigure::Discarded);
-    if (remaining.count == before) {
+    if (remaining.count() == before) {
         return sentence(TR("This plan does not prevent that."));
     }
-    if (remaining.count > 0) {
+    if (remaining.count() > 0) {
         return sentenceAboutFigure(isDiscardCertain(remaining) ? TR("After this plan, it still discards %1 of %2.")
                                                                : TR("After this plan, it can still discard %1 of %2."),
                                    remaining);

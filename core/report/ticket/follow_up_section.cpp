@@ -142,15 +142,15 @@ void addLossesToTable(FrontPage& page, std::span<const FollowUp> followUps)
         }
     }
 
-    AffectedTotal lost;
+    RecordCount lost;
     for (const PartitionRecords& partition : page.records) {
         for (const AffectedEntry& entry : partition.entries) {
             if (isLost(entry.state)) {
-                lost.add(entry);
+                lost += entry.records();
             }
         }
     }
-    page.loss = lost.count > 0 ? permanentLossSentence(lost) : followUpTotal(followUps);
+    page.loss = lost.count() > 0 ? permanentLossSentence(lost) : followUpTotal(followUps);
 }
 
 } // namespace
@@ -227,7 +227,7 @@ void addPastRepairs(FrontPage& page, const Assessment& assessment)
     }
     for (const PastRepair& repair : std::span(repairs).first(std::min(repairs.size(), kMostRepairs))) {
         const Text saved = sentence(repair.savedRecords > 0 ? TR("This restored %1.") : "",
-                                    {recordsOrOffsetsPhrase({repair.savedRecords, /*onlyRecords=*/false})});
+                                    {recordsOrOffsetsPhrase(RecordCount(repair.savedRecords, CountBound::UpTo))});
         page.done.push_back({OffsetState::Readable, sentence(TR("%1: %2"), {arg::name(repair.host), repair.done}),
                              followedBy(saved, followUpEvent({.time = repair.time}))});
     }

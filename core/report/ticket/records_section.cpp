@@ -50,7 +50,7 @@ Text offsetsCell(const AffectedEntry& records)
 
 /// The records of all partitions that have the same states now and afterwards.
 struct RowTotal {
-    AffectedTotal sum;
+    RecordCount sum;
     std::vector<Text> places; // the offsets in each partition, worst first
 };
 
@@ -80,7 +80,7 @@ ReportBlock affectedTable(std::span<const PartitionRecords> partitions, bool nam
         }
         for (const AffectedEntry& each : joined.entries) {
             RowTotal& total = totals[{each.state, each.after}];
-            total.sum.add(each);
+            total.sum += each.records();
             const Text offsets = offsetsCell(each);
             total.places.push_back(namesPartitions ? sentence(TR("%1: %2"), {arg::path(partition.name), offsets})
                                                    : offsets);
@@ -99,13 +99,13 @@ ReportBlock affectedTable(std::span<const PartitionRecords> partitions, bool nam
     const std::size_t mostNamed = partitions.size() > kMostDrawnPartitions ? 1 : kMostDrawnPartitions;
     for (const auto& [key, total] : totals) {
         const auto [state, outcome] = key;
-        table.records.push_back(
-            {.swatch = swatchSvg(state),
-             .fate = language.text(sentence(namesOf(state).title)),
-             .count = said(kBoundedCounts.at(static_cast<std::size_t>(total.sum.bound)), {arg::count(total.sum.count)}),
-             .offsets = placesCell(total, mostNamed, language),
-             .outcome = said(namesOf(outcome).title),
-             .isSaved = outcome == StateAfter::Saved || outcome == StateAfter::Refetched});
+        table.records.push_back({.swatch = swatchSvg(state),
+                                 .fate = language.text(sentence(namesOf(state).title)),
+                                 .count = said(kBoundedCounts.at(static_cast<std::size_t>(total.sum.bound())),
+                                               {arg::count(total.sum.count())}),
+                                 .offsets = placesCell(total, mostNamed, language),
+                                 .outcome = said(namesOf(outcome).title),
+                                 .isSaved = outcome == StateAfter::Saved || outcome == StateAfter::Refetched});
     }
     return table;
 }
@@ -113,19 +113,18 @@ ReportBlock affectedTable(std::span<const PartitionRecords> partitions, bool nam
 /// The headline counts the records of corrupt batches together, and the table divides them.
 Text sumOfRows(const PartitionRecords& partition)
 {
-    AffectedTotal sum;
+    RecordCount sum;
     std::set<RecordState> states;
     for (const AffectedEntry& each : partition.entries) {
         if (each.state == RecordState::Gone || each.state == RecordState::Unverified) {
-            sum.add(each);
+            sum += each.records();
             states.insert(each.state);
         }
     }
 
     std::vector<Text> sentences;
     if (states.size() > 1) {
-        sentences.push_back(
-            sentence(TR("Together, %1 are gone or unverified."), {boundedRecordsPhrase(sum.count, sum.bound)}));
+        sentences.push_back(sentence(TR("Together, %1 are gone or unverified."), {recordsPhrase(sum)}));
     }
     if (partition.openEnd && destroyedEndSentence(partition).empty()) {
         sentences.push_back(

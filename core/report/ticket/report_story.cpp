@@ -257,11 +257,11 @@ private:
             return;
         }
 
-        AffectedTotal total;
+        RecordCount total;
         for (const AffectedPartition& partition : accepted()) {
             AffectedEntry entry = partition.entries.front();
             entry.written = timesOf(equalSpan(givenUp_, partition.name, &DamagedRecords::partition));
-            total.add(entry);
+            total += entry.records();
             const auto known = std::ranges::find(page_.records, partition.name, &PartitionRecords::name);
             PartitionRecords& records =
                 known != page_.records.end() ? *known : page_.records.emplace_back(PartitionRecords{{partition.name}});
@@ -270,8 +270,8 @@ private:
 
         // The figure of the headline belongs to the problem, while there is one.
         if (needsFurtherWork()) {
-            page_.outlook.push_back(sentence(TR("In addition, an earlier repair recorded the loss of %1."),
-                                             {boundedRecordsPhrase(total.count, total.bound)}));
+            page_.outlook.push_back(
+                sentence(TR("In addition, an earlier repair recorded the loss of %1."), {recordsPhrase(total)}));
         } else {
             page_.loss = permanentLossSentence(total);
             page_.style = "loss";
@@ -414,7 +414,8 @@ private:
         }
         return {range.state, sentence(TR("%1."), {title}),
                 sentence(missing ? TR("The log was missing %1 at %2.") : TR("This made %1 unreadable at %2."),
-                         {recordsPhrase({range.offsets.size(), replica.now->account.onlyRecords}), place})};
+                         {recordsPhrase(RecordCount::ofOffsets(range.offsets.size(), replica.now->account.onlyRecords)),
+                          place})};
     }
 
     /// Each offset of a partition counts once, however many replicas got it back.
@@ -425,8 +426,7 @@ private:
         for (const auto& [key, replica] : replicas_) {
             const OffsetSet unlisted = replica.*how - byPartition[key.partition];
             byPartition[key.partition] = byPartition[key.partition] | unlisted;
-            count = {(Offset{count.offsets} + unlisted.size()).value,
-                     count.onlyRecords && (unlisted.empty() || replica.now->account.onlyRecords)};
+            count += RecordCount::ofOffsets(unlisted.size(), replica.now->account.onlyRecords);
         }
         return count;
     }
@@ -434,7 +434,7 @@ private:
     void addDone()
     {
         const auto add = [this](OffsetState mark, const char* lead, RecordCount count, const char* rest) {
-            if (count.offsets > 0) {
+            if (count.count() > 0) {
                 page_.done.push_back({mark, sentence(lead, {recordsPhrase(count)}), sentence(rest)});
             }
         };
@@ -468,7 +468,7 @@ private:
     void addPicture()
     {
         const auto weight = [](const auto& each) {
-            return std::pair(wasDamaged(each.second), countOf(each.second.givenUp).offsets);
+            return std::pair(wasDamaged(each.second), countOf(each.second.givenUp).count());
         };
         const auto worst = std::ranges::max_element(replicas_, {}, weight);
         if (worst == replicas_.end() || !worst->second.before) {

@@ -182,7 +182,7 @@ void addOutlook(FrontPage& page, const NextStartup& startup, const Assessment& a
     const StartOutlook& outlook = assessment.outlook;
     const Severity worst = assessment.verdict.problem.severity.value_or(Severity::Info);
     const FigureSum discarded = sumOfFigure(assessment.verdict.affected(), LossFigure::Discarded);
-    if (discarded.count > 0 && page.incidents.empty()) {
+    if (discarded.count() > 0 && page.incidents.empty()) {
         page.outlook.push_back(discardSentence(discarded));
     }
     // `possibleFailure` is for a log dir without its top-level files, whose last shutdown is unknown.

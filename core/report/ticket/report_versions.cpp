@@ -12,6 +12,7 @@
 
 #include "core/base/kafka_names.h"
 #include "core/diagnosis/answer_types/loss_words.h"
+#include "core/diagnosis/offsets/affected_names.h"
 #include "core/report/analyses/sheet.h"
 #include "core/report/ticket/report_parts.h"
 #include "core/report/ticket/report_tables.h"
@@ -56,7 +57,8 @@ ReportVersion outcomeWith(const Release& release, const StartOutlook& outlook)
     Text text = sentence(outlook.rebuiltSegments > 0 ? TR("Starts, rebuilds indexes and discards no records.")
                                                      : TR("Starts and discards no records."));
     if (outlook.lostRecords > 0) {
-        const Text records = recordCountPhrase(static_cast<std::int64_t>(outlook.lostRecords), outlook.isUpperBound());
+        const Text records = recordsPhrase(
+            RecordCount::ofOffsets(static_cast<std::int64_t>(outlook.lostRecords), !outlook.isUpperBound()));
         text = sentence(TR("Starts and discards %1."), {records});
     } else if (!outlook.stray.empty()) {
         // `stray` is the reason why the broker sets a partition directory aside instead of serving it.

@@ -126,7 +126,7 @@ Text totalLossText(const std::map<std::string, LossOfRepair>& byPartition)
 
     std::vector<Text> totals;
     if (records > 0) {
-        totals.push_back(boundedRecordsPhrase(static_cast<std::int64_t>(records), CountBound::UpTo));
+        totals.push_back(recordsPhrase(RecordCount(static_cast<std::int64_t>(records), CountBound::UpTo)));
     }
     if (bytes > 0) {
         totals.push_back(sentence(TR("%1 without a complete batch"), {arg::fileSize(bytes)}));
