@@ -14,11 +14,13 @@
 #include <iterator>
 #include <set>
 
+#include "core/diagnosis/answer/lead.h"
 #include "core/diagnosis/offsets/affected_json.h"
 #include "core/diagnosis/permission/permission_words.h"
 #include "core/remedy/steps/case_fixes.h"
 #include "core/report/command_output/answer_text.h"
 #include "core/report/command_output/follow_up_json.h"
+#include "core/report/command_output/loss_lines.h"
 #include "core/report/command_output/permission_json.h"
 
 namespace core {
@@ -180,13 +182,14 @@ void writeClusterSummary(JsonWriter& json, const ClusterReport& report)
 {
     const Assessment& assessment = report.assessment;
     const Problem& problem = assessment.verdict.problem;
-    // The verdict has a severity if there is a problem, and the first incident is then the leading one. The verdict's
-    // own title has no period.
-    const Text headline = problem.severity ? assessment.incidents.front().title : sentence(TR("%1."), {problem.title});
+    const Lead lead = leadOf(assessment);
 
     json.beginObject();
     writeOptionalText(json, "severity", problem.severity ? severityName(*problem.severity) : "");
-    json.member("sentence", english(headline) + ' ' + english(assessment.summary));
+    json.member("sentence", english(lead.headline.text.whole()) + ' ' + english(assessment.summary));
+    if (!lead.table.rows.empty()) {
+        writeLossTable(json.key("table"), lead.table);
+    }
     json.member("complete", assessment.verdict.complete);
     json.member("partitions", report.counts.partitions);
     json.member("replicas", report.counts.replicas);

@@ -1,6 +1,6 @@
 // The page has two parts. The front page gives the answer: the problems, the records at risk, the steps, and what was
-// not checked. It is filled in here and laid out by frontBlocks(). The evidence follows, unless the report is
-// to be short: a section for each cause with the hosts that have it, and a table of all hosts.
+// not checked. It is the answer about the merged assessment, laid out by frontBlocks(). The evidence follows, unless
+// the report is to be short: a section for each cause with the hosts that have it, and a table of all hosts.
 
 #include "core/cluster/cluster_page.h"
 
@@ -8,10 +8,9 @@
 #include <utility>
 
 #include "core/diagnosis/incidents/problem_order.h"
-#include "core/diagnosis/permission/permission_words.h"
 #include "core/remedy/steps/case_fixes.h"
 #include "core/report/ticket/follow_up_section.h"
-#include "core/report/ticket/report_question.h"
+#include "core/report/ticket/report_front.h"
 #include "core/report/ticket/report_words.h"
 
 namespace core {
@@ -19,80 +18,45 @@ namespace core {
 namespace {
 
 /// Only the partitions whose replicas differ have a timeline on which their records are drawn.
-void addRecordsAtRisk(FrontPage& page, const ClusterReport& report)
+void addRecordsAtRisk(ReportAnswer& answer, const ClusterReport& report)
 {
-    if (page.incidents.empty()) { // the merge has refuted what the hosts had listed
+    if (answer.problems.empty()) { // the merge has refuted what the hosts had listed
         return;
     }
     for (const AffectedPartition& listed : report.assessment.verdict.affected().partitions) {
-        PartitionRecords& records = page.records.emplace_back(PartitionRecords{listed});
+        PartitionRecords& records = answer.records.emplace_back(PartitionRecords{listed});
         if (const auto rows = report.timelines.find(listed.name); rows != report.timelines.end()) {
             for (const TimelineRow& row : rows->second) {
                 records.lanes.emplace_back(laneOfComparedRow(row)).account.onlyRecords = false; // results count offsets
             }
         }
     }
-    chooseDrawnPartitions(page.records);
+    chooseDrawnPartitions(answer.records);
 }
 
-void addProblems(FrontPage& page, const ClusterReport& report)
+ReportAnswer answerOfMerge(const ClusterReport& report, const Translate& translate)
 {
-    for (const CaseIncident& incident : report.assessment.incidents) {
-        if (incident.first.kind != Incident::Kind::Problem) {
-            continue;
-        }
-        if (page.incidents.empty()) {
-            page.causes = causeChainOf(report.assessment, incident);
-        }
-        page.incidents.push_back({.first = incident.first,
-                                  .title = incident.title,
-                                  .proof = incident.why.empty() ? Text() : incident.why.front(),
-                                  .inferred = incident.inferred});
-    }
-}
-
-/// Returns the style of the headline, as in ReportBlock.
-std::string_view headlineStyle(const Verdict& verdict)
-{
-    if (verdict.problem.severity) {
-        return severityName(*verdict.problem.severity);
-    }
-    return verdict.complete ? "none" : "info";
-}
-
-void addCoverage(FrontPage& page, const ClusterReport& report)
-{
-    page.scope = report.assessment.summary;
-    page.openQuestions = report.assessment.verdict.notChecked;
-    page.notChecked = {sentence(TR("whether the replicas have the same content")),
-                       sentence(TR("disks, network, clients")), sentence(TR("later changes to the files"))};
-}
-
-void addAnswer(FrontPage& page, const ClusterReport& report)
-{
-    addProblems(page, report);
-    addRecordsAtRisk(page, report);
-    page.steps = report.assessment.steps;
-    page.safeStart = permissionBelowSteps(report.assessment);
-    addCoverage(page, report);
-    page.deletions = report.assessment.deletions;
-
     const Verdict& verdict = report.assessment.verdict;
-    page.headline =
-        page.incidents.empty() ? sentence(TR("%1."), {verdict.problem.title}) : page.incidents.front().title;
-    page.style = headlineStyle(verdict);
-    page.outlook = permissionAfterHeadline(report.assessment);
-    addPastRepairs(page, report.assessment);
+    ReportAnswer answer(report.assessment, translate);
+    if (answer.explainsFirstProblem()) {
+        answer.causes = causeChainOf(report.assessment, *answer.problems.front());
+    }
+    addRecordsAtRisk(answer, report);
+    answer.notChecked = {sentence(TR("whether the replicas have the same content")),
+                         sentence(TR("disks, network, clients")), sentence(TR("later changes to the files"))};
+
+    addPastRepairs(answer, report.assessment);
     const bool isSettled = verdict.complete && std::ranges::none_of(report.hosts, &HostSummary::unsettled);
-    if (!page.done.empty() && page.incidents.empty() && isSettled) {
-        page.headline = sentence(TR("The files are repaired."));
+    if (!answer.story.done.empty() && answer.problems.empty() && isSettled) {
+        answer.headline.text = {sentence(TR("The files are repaired."))};
     }
-    addFollowUps(page, report.assessment);
-    if (page.incidents.empty() && page.done.empty() && !page.loss.empty()) { // a reader stops at "No problems found"
-        page.outlook.insert(page.outlook.begin(), std::move(page.headline));
-        page.headline = std::exchange(page.loss, {});
+    addFollowUps(answer, report.assessment);
+    if (answer.problems.empty() && answer.story.done.empty() &&
+        !answer.story.loss.empty()) { // a reader stops at "No problems found"
+        answer.remarks.insert(answer.remarks.begin(), answer.headline.text.whole());
+        answer.headline.text = {std::exchange(answer.story.loss, {})};
     }
-    addSourceQuestion(page, report.assessment);
+    return answer;
 }
 
 /// Appends the second part of the page to `blocks`.
@@ -129,7 +93,7 @@ private:
     {
         const Severity severity = incident.first.severity;
         const Finding& cause = report_.assessment.findings[incident.first.cause];
-        const bool isOnFrontPage = severity != Severity::Info && incident.index < FrontPage::kMaxIncidents;
+        const bool isOnFrontPage = severity != Severity::Info && incident.index < ReportAnswer::kMostProblems;
         blocks_.push_back({.kind = Kind::Heading,
                            .text = fromResult(report_.sources[incident.first.cause].title),
                            .style = std::string(severityName(severity)),
@@ -204,15 +168,16 @@ private:
 std::vector<ReportBlock> clusterBlocks(const ClusterReport& report, const ReportOptions& options, TimestampMs made,
                                        const ReportLanguage& language)
 {
-    FrontPage page{.subject = language.text(sentence(TR("merged results"))),
-                   .origin = {sentence(TR("Hosts: %1, partitions: %2"),
-                                       {cell::count(report.hosts.size()), cell::count(report.counts.partitions)})},
-                   .madeMs = made.value,
-                   .ticket = options.ticket,
-                   .note = options.note};
-    addAnswer(page, report);
+    const ReportHead head{
+        .subject = language.text(sentence(TR("merged results"))),
+        .origin = {sentence(TR("Hosts: %1, partitions: %2"),
+                            {cell::count(report.hosts.size()), cell::count(report.counts.partitions)})},
+        .scope = report.assessment.summary,
+        .madeMs = made.value,
+        .ticket = options.ticket,
+        .note = options.note};
 
-    std::vector<ReportBlock> blocks = frontBlocks(page, language, language);
+    std::vector<ReportBlock> blocks = frontBlocks(head, answerOfMerge(report, language.text), language, language);
     if (options.length != ReportLength::Short) {
         ClusterEvidence(report, language, blocks).add();
     }

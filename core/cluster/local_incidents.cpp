@@ -10,6 +10,7 @@
 
 #include "core/base/equal_span.h"
 #include "core/base/stable_order.h"
+#include "core/base/whole_name.h"
 #include "core/cluster/empty_host_steps.h"
 #include "core/cluster/replica_collector.h"
 #include "core/diagnosis/catalogue/finding_sets.h"
@@ -234,11 +235,14 @@ void LocalIncidents::supersedeOnHost(std::size_t host, std::string_view causeId)
     }
 }
 
-void LocalIncidents::supersedeLogged(std::string_view messageId)
+void LocalIncidents::supersedeLogged(std::string_view messageId, std::string_view partition)
 {
     for (LocalIncident& incident : incidents_) {
         const Finding& cause = incident.cause();
-        if (cause.has(Trait::Logged) && factOf(cause, "message").value_or(TextArg()).text == messageId) {
+        const bool isOfMessage =
+            cause.has(Trait::Logged) && factOf(cause, "message").value_or(TextArg()).text == messageId;
+        // A result has the partition of a logged line only in its quotation.
+        if (isOfMessage && (partition.empty() || hasWholeName(english(cause.sentence), partition))) {
             incident.superseded = true;
         }
     }

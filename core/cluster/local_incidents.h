@@ -44,8 +44,9 @@ public:
     void supersede(const std::string& partition, std::span<const ReplicaState> replicas, const FindingSet& causes);
     /// Supersedes the incidents of `host` whose cause has this finding ID.
     void supersedeOnHost(std::size_t host, std::string_view causeId);
-    /// Supersedes the incidents of all hosts that are about this message in a server log.
-    void supersedeLogged(std::string_view messageId);
+    /// Supersedes the incidents of all hosts that are about this message in a server log, and that quote the
+    /// name of `partition` if one is given.
+    void supersedeLogged(std::string_view messageId, std::string_view partition = {});
 
     /// Ends the comparisons: adds the incidents that remain to `causes`, with their advice or their repair.
     /// A host with a superseded incident loses the recommended action in its summary.

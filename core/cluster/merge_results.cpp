@@ -129,6 +129,7 @@ void addVerdict(ClusterReport& report)
     const auto checkedHosts = std::ranges::count(report.hosts, HostSummary::Status::Checked, &HostSummary::status);
     verdict.complete = checkedHosts == std::ssize(report.hosts);
     // The title is only shown if there is no problem. Otherwise the worst incident gives the headline.
+    verdict.problem.rating = verdict.complete ? Rating::Healthy : Rating::Unknown;
     verdict.problem.title = sentence(allClearTitle(report.hosts, verdict.complete));
     verdict.notChecked = limitsOf(report.hosts);
 
@@ -285,6 +286,13 @@ private:
                 findings = reportPartition(partition, *comparison, logDirs_, localIncidents_, causes, report_);
             } else {
                 chooseRepairOfOnlyReplica(partition, logDirs_, localIncidents_, causes);
+            }
+            // A follower logs the CRC mismatch that lies in its leader's files.
+            const auto hasCorruptBatch = [](const ReplicaState& each) {
+                return std::ranges::any_of(each.holes, &SurveyedHole::isCorrupt);
+            };
+            if (std::ranges::any_of(findings, isProblem) && std::ranges::any_of(partition.replicas, hasCorruptBatch)) {
+                localIncidents_.supersedeLogged("crc-mismatch", partition.name);
             }
             affected_.addPartition(partition, comparison ? &*comparison : nullptr, findings);
             groups_.addPartition(partition);

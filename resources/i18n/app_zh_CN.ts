@@ -7618,14 +7618,6 @@
         </translation>
     </message>
     <message>
-        <source>%1, %2, %3. Read all %4.</source>
-        <translation>%1，%2，%3。已读取全部 %4。</translation>
-    </message>
-    <message>
-        <source>%1, %2, %3. Read %4.</source>
-        <translation>%1，%2，%3。已读取 %4。</translation>
-    </message>
-    <message>
         <source>Kafka %1 (given)</source>
         <translation>Kafka %1（指定）</translation>
     </message>
@@ -22744,14 +22736,6 @@
         <translation>主题 ID 不同，分别是 %1 和 %2：它们不是同一分区的副本。</translation>
     </message>
     <message>
-        <source>%1, %2, %3. No records to read.</source>
-        <translation>%1，%2，%3。没有可读取的消息。</translation>
-    </message>
-    <message>
-        <source>%1, %2, %3. No records were read.</source>
-        <translation>%1，%2，%3。未读取任何消息。</translation>
-    </message>
-    <message>
         <source>Verify that the error is not logged again.</source>
         <translation>确认日志中不再出现此错误。</translation>
     </message>
@@ -26148,12 +26132,6 @@
     <message>
         <source>Groups %1 have not read past them.</source>
         <translation>消费者组 %1 尚未读完这些消息。</translation>
-    </message>
-    <message numerus="yes">
-        <source>The other %n records are intact.</source>
-        <translation>
-            <numerusform>其余 %n 条消息完好。</numerusform>
-        </translation>
     </message>
     <message>
         <source>Made with Seglens from %1. This report can contain record keys and values.</source>
@@ -30957,12 +30935,6 @@
         <source>Group {group} has reached offset {committedOffset}, but {dir} ends at {logEnd}. Offsets {firstMissing} to {lastMissing} were truncated after the group had read them.</source>
         <translation>消费者组 {group} 已到达偏移量 {committedOffset}，但 {dir} 结束于 {logEnd}。偏移量 {firstMissing} 至 {lastMissing} 在该组读取之后被截断。</translation>
     </message>
-    <message numerus="yes">
-        <source>{dir} has lost %n records, and group {group} can skip new ones.</source>
-        <translation>
-            <numerusform>{dir} 丢失了 %n 条消息，消费者组 {group} 可能跳过新消息。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>{dir} probably belongs to {owner} and needs {required}. If the broker has the default retention.ms, it deletes the records after {retention} (assumed).</source>
         <translation>{dir} 很可能属于 {owner}，需要 {required}。如果 broker 使用默认的 retention.ms，它会在 {retention}（假定）后删除这些消息。</translation>
@@ -33192,6 +33164,238 @@
     <message>
         <source>Unreadable data at position {from} of segment {segment}. The next valid batch is at position {end}.</source>
         <translation>日志段 {segment} 的物理位置 {from} 处有无法读取的数据。下一个有效批次位于物理位置 {end}。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n records in %1 are lost unless you have a copy.</source>
+        <translation>
+            <numerusform>除非另有拷贝，否则 %1 中的 %n 条消息已丢失。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>About %n records in %1 are lost unless you have a copy.</source>
+        <translation>
+            <numerusform>除非另有拷贝，否则 %1 中约 %n 条消息已丢失。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Up to %n records in %1 are lost unless you have a copy.</source>
+        <translation>
+            <numerusform>除非另有拷贝，否则 %1 中最多 %n 条消息已丢失。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>At least %n records in %1 are lost unless you have a copy.</source>
+        <translation>
+            <numerusform>除非另有拷贝，否则 %1 中至少 %n 条消息已丢失。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>At least %n records in %1 are lost unless you have a copy, and up to %2 more.</source>
+        <translation>
+            <numerusform>除非另有拷贝，否则 %1 中至少 %n 条消息已丢失，另有最多 %2 条可能丢失。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>In all, %1</source>
+        <translation>总计：%1</translation>
+    </message>
+    <message>
+        <source>Any partition that was being written can have lost its end.</source>
+        <translation>当时正在写入的任何分区都可能丢失了末尾的消息。</translation>
+    </message>
+    <message>
+        <source>One bit is flipped in the offset index</source>
+        <translation>偏移量索引中有一个比特位翻转</translation>
+    </message>
+    <message>
+        <source>One bit is flipped in the time index</source>
+        <translation>时间索引中有一个比特位翻转</translation>
+    </message>
+    <message>
+        <source>One bit is flipped in the transaction index</source>
+        <translation>事务索引中有一个比特位翻转</translation>
+    </message>
+    <message>
+        <source>One bit is flipped in a batch</source>
+        <translation>批次中有一个比特位翻转</translation>
+    </message>
+    <message>
+        <source>One bit is flipped in a batch length</source>
+        <translation>批次长度中有一个比特位翻转</translation>
+    </message>
+    <message>
+        <source>One bit is flipped in a base offset</source>
+        <translation>基准偏移量中有一个比特位翻转</translation>
+    </message>
+    <message>
+        <source>One bit is flipped in a batch header</source>
+        <translation>批次头中有一个比特位翻转</translation>
+    </message>
+    <message>
+        <source>%1 of zeros in segment %2</source>
+        <translation>日志段 %2 中有 %1 的零</translation>
+    </message>
+    <message>
+        <source>%1 of foreign text in segment %2</source>
+        <translation>日志段 %2 中有 %1 外来文本</translation>
+    </message>
+    <message>
+        <source>%1 of one repeated byte in segment %2</source>
+        <translation>日志段 %2 中有 %1 是同一字节的重复</translation>
+    </message>
+    <message>
+        <source>Segment %1 is missing</source>
+        <translation>日志段 %1 缺失</translation>
+    </message>
+    <message>
+        <source>Segment %1 is cut short</source>
+        <translation>日志段 %1 被截断</translation>
+    </message>
+    <message>
+        <source>%1 of misplaced data in segment %2</source>
+        <translation>日志段 %2 中有 %1 错位数据</translation>
+    </message>
+    <message>
+        <source>Lost</source>
+        <translation>丢失</translation>
+    </message>
+    <message>
+        <source>Probably rescued</source>
+        <translation>很可能救回</translation>
+    </message>
+    <message>
+        <source>Discarded</source>
+        <translation>丢弃</translation>
+    </message>
+    <message>
+        <source>Still at risk</source>
+        <translation>仍有风险</translation>
+    </message>
+    <message>
+        <source>Saved</source>
+        <translation>保住</translation>
+    </message>
+    <message>
+        <source>Restored</source>
+        <translation>恢复</translation>
+    </message>
+    <message>
+        <source>Rebuilt</source>
+        <translation>重建</translation>
+    </message>
+    <message>
+        <source>at least %1, and up to %2 more</source>
+        <translation>至少 %1，另有最多 %2</translation>
+    </message>
+    <message>
+        <source>What happened</source>
+        <translation>发生了什么</translation>
+    </message>
+    <message>
+        <source>At risk</source>
+        <translation>有风险</translation>
+    </message>
+    <message>
+        <source>Written (UTC)</source>
+        <translation>写入时间（UTC）</translation>
+    </message>
+    <message>
+        <source>Not yet read by</source>
+        <translation>尚未读取的组</translation>
+    </message>
+    <message>
+        <source>After the steps</source>
+        <translation>处理之后</translation>
+    </message>
+    <message>
+        <source>after %1 %2</source>
+        <translation>%1 %2 之后</translation>
+    </message>
+    <message>
+        <source>before %1 %2</source>
+        <translation>%1 %2 之前</translation>
+    </message>
+    <message>
+        <source>%1 more</source>
+        <translation>另外 %1 项</translation>
+    </message>
+    <message>
+        <source>%1 of the lost records can still be exported.</source>
+        <translation>丢失的消息中仍有 %1 条可以导出。</translation>
+    </message>
+    <message>
+        <source>Total</source>
+        <translation>合计</translation>
+    </message>
+    <message>
+        <source>A crash destroyed the end of the log</source>
+        <translation>崩溃毁坏了日志的末尾</translation>
+    </message>
+    <message>
+        <source>No records to read.</source>
+        <translation>没有可读取的消息。</translation>
+    </message>
+    <message>
+        <source>No records were read.</source>
+        <translation>未读取任何消息。</translation>
+    </message>
+    <message>
+        <source>Read all %1.</source>
+        <translation>已读取全部 %1。</translation>
+    </message>
+    <message>
+        <source>Read %1.</source>
+        <translation>已读取 %1。</translation>
+    </message>
+    <message>
+        <source>%1, %2, %3.</source>
+        <translation>%1，%2，%3。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The other %n of the partition&apos;s %1 records are not affected.</source>
+        <translation>
+            <numerusform>该分区的 %1 条消息中，其余 %n 条未受影响。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>What is affected, if the answer is no</source>
+        <translation>受影响的范围（如果回答为否）</translation>
+    </message>
+    <message>
+        <source>What is affected</source>
+        <translation>受影响的范围</translation>
+    </message>
+    <message>
+        <source>Where the records were</source>
+        <translation>这些消息的位置</translation>
+    </message>
+    <message numerus="yes">
+        <source>The other %n partitions are intact.</source>
+        <translation>
+            <numerusform>其余 %n 个分区完好。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>{dir} has lost at least %n records, and group {group} can skip new ones.</source>
+        <translation>
+            <numerusform>{dir} 至少丢失了 %n 条消息，且组 {group} 可能跳过新消息。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Log recovery truncated {dir} to offset {firstMissing} after group {group} had committed offset {committedOffset}. New records have those offsets now, and the group skips them.</source>
+        <translation>组 {group} 提交偏移量 {committedOffset} 之后，日志恢复把 {dir} 截断到了偏移量 {firstMissing}。这些偏移量现在属于新消息，而该组会跳过它们。</translation>
+    </message>
+    <message>
+        <source>This entry is zeros. A lookup that uses it starts at the beginning of the segment.</source>
+        <translation>此索引项全为零。用到它的查找会从日志段的开头开始。</translation>
+    </message>
+    <message>
+        <source>In addition, %1</source>
+        <translation>此外，%1</translation>
+    </message>
+    <message>
+        <source>Problems outside this report</source>
+        <translation>本报告范围之外的问题</translation>
     </message>
 </context>
 <context>
@@ -38632,6 +38836,17 @@ Uses Qt %1.</source>
     </message>
 </context>
 <context>
+    <name>ui::PlanTable</name>
+    <message>
+        <source>Left out</source>
+        <translation>不修复</translation>
+    </message>
+    <message>
+        <source>Repair %1</source>
+        <translation>修复 %1</translation>
+    </message>
+</context>
+<context>
     <name>ui::PlanTopicId</name>
     <message>
         <source>The cluster assigns this id. Copy it from another replica&apos;s partition.metadata.</source>
@@ -38805,14 +39020,6 @@ Uses Qt %1.</source>
 <context>
     <name>ui::ProblemList</name>
     <message>
-        <source>Effect</source>
-        <translation>影响</translation>
-    </message>
-    <message>
-        <source>Partition</source>
-        <translation>分区</translation>
-    </message>
-    <message>
         <source>Problem</source>
         <translation>问题</translation>
     </message>
@@ -38833,6 +39040,10 @@ Uses Qt %1.</source>
     <message>
         <source>Notes</source>
         <translation>说明</translation>
+    </message>
+    <message>
+        <source>Written</source>
+        <translation>写入时间</translation>
     </message>
 </context>
 <context>
@@ -38872,34 +39083,6 @@ Uses Qt %1.</source>
 </context>
 <context>
     <name>ui::ProblemWords</name>
-    <message>
-        <source>One bit is flipped in the offset index</source>
-        <translation>偏移量索引中有一个比特位翻转</translation>
-    </message>
-    <message>
-        <source>One bit is flipped in the time index</source>
-        <translation>时间索引中有一个比特位翻转</translation>
-    </message>
-    <message>
-        <source>One bit is flipped in the transaction index</source>
-        <translation>事务索引中有一个比特位翻转</translation>
-    </message>
-    <message>
-        <source>One bit is flipped in a batch</source>
-        <translation>批次中有一个比特位翻转</translation>
-    </message>
-    <message>
-        <source>One bit is flipped in a batch length</source>
-        <translation>批次长度中有一个比特位翻转</translation>
-    </message>
-    <message>
-        <source>One bit is flipped in a base offset</source>
-        <translation>基准偏移量中有一个比特位翻转</translation>
-    </message>
-    <message>
-        <source>One bit is flipped in a batch header</source>
-        <translation>批次头中有一个比特位翻转</translation>
-    </message>
     <message>
         <source>The stored batch length is %1 bytes too large.</source>
         <translation>存储的批次长度比实际多 %1 字节。</translation>
@@ -38967,14 +39150,6 @@ Uses Qt %1.</source>
         <translation>请先回答上方的问题。</translation>
     </message>
     <message>
-        <source>%1 of zeros in segment %2</source>
-        <translation>日志段 %2 中有 %1 的零</translation>
-    </message>
-    <message>
-        <source>Segment %1 is missing</source>
-        <translation>日志段 %1 缺失</translation>
-    </message>
-    <message>
         <source>%1.</source>
         <translation>%1。</translation>
     </message>
@@ -39037,18 +39212,6 @@ Uses Qt %1.</source>
     <message>
         <source>Only occurrence 1 has further facts.</source>
         <translation>只有第 1 处有更多信息。</translation>
-    </message>
-    <message>
-        <source>%1 of foreign text in segment %2</source>
-        <translation>日志段 %2 中有 %1 外来文本</translation>
-    </message>
-    <message>
-        <source>%1 of misplaced data in segment %2</source>
-        <translation>日志段 %2 中有 %1 错位数据</translation>
-    </message>
-    <message>
-        <source>%1 of one repeated byte in segment %2</source>
-        <translation>日志段 %2 中有 %1 是同一字节的重复</translation>
     </message>
     <message>
         <source>%1 bytes at position %2 are a copy of %3.</source>
@@ -39670,6 +39833,10 @@ Uses Qt %1.</source>
     <message>
         <source>Only in my figures</source>
         <translation>仅在我的图中显示</translation>
+    </message>
+    <message>
+        <source>Only %1</source>
+        <translation>仅 %1</translation>
     </message>
 </context>
 <context>

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/diagnosis/incidents/problem_order.h"
 #include "core/diagnosis/permission/permission_of_case.h"
 #include "core/io/path.h"
 
@@ -11,11 +12,11 @@ std::vector<CaseProblem> problemsOfCase(const core::Assessment& whole)
 {
     std::vector<CaseProblem> problems;
     for (const core::CaseIncident& incident : whole.incidents) {
-        if (incident.first.kind != core::Incident::Kind::Problem) {
+        if (!incident.isProblem()) {
             continue;
         }
         CaseProblem problem{.title = incident.title,
-                            .sign = {lookOf(incident.first.severity), markOfIncident(incident.first)},
+                            .sign = signOf(core::labelOf(incident.first)),
                             .holds = core::holdsOfIncident(whole, incident.first)};
         for (const std::size_t number : incident.findings) {
             const core::Finding& finding = whole.findings.at(number);

@@ -13,6 +13,7 @@
 
 #include "core/broker/fetch/effect_text.h"
 #include "core/diagnosis/affected/harmed_offsets.h"
+#include "core/diagnosis/answer/cause_title.h"
 #include "core/diagnosis/headlines/source_question.h"
 #include "core/diagnosis/incidents/consumer_effects.h"
 #include "core/diagnosis/replicas/replica_phrases.h"
@@ -31,34 +32,6 @@ namespace {
 class ProblemText {
     Q_DECLARE_TR_FUNCTIONS(ui::ProblemWords)
 };
-
-QString flippedBitTitle(const core::Finding& finding, const core::Mark& mark)
-{
-    switch (core::parseFileName(finding.file).kind) {
-    case core::FileKind::OffsetIndex:
-        return ProblemText::tr("One bit is flipped in the offset index");
-    case core::FileKind::TimeIndex:
-        return ProblemText::tr("One bit is flipped in the time index");
-    case core::FileKind::TxnIndex:
-        return ProblemText::tr("One bit is flipped in the transaction index");
-    case core::FileKind::Log:
-    case core::FileKind::KraftSnapshot:
-        break;
-    default:
-        return titleOf(finding);
-    }
-
-    if (mark.field == nullptr) {
-        return ProblemText::tr("One bit is flipped in a batch");
-    }
-    if (mark.field == &core::specOf(core::kBatchV2, "batchLength")) {
-        return ProblemText::tr("One bit is flipped in a batch length");
-    }
-    if (mark.field == &core::specOf(core::kBatchV2, "baseOffset")) {
-        return ProblemText::tr("One bit is flipped in a base offset");
-    }
-    return ProblemText::tr("One bit is flipped in a batch header");
-}
 
 /// Why the right length is certain. Empty for any other mark.
 QString lengthStory(const core::MarkedPlace& place)
@@ -84,12 +57,6 @@ QString lengthStory(const core::MarkedPlace& place)
 bool hasCopyBeyondCheck(const ProblemFacts& facts)
 {
     return facts.copy != nullptr && !facts.finding.evidence.find("original");
-}
-
-QString misplacedDataTitle(std::uint64_t bytes, const core::Finding& finding)
-{
-    return ProblemText::tr("%1 of misplaced data in segment %2")
-        .arg(formatBytes(bytes), formatSegment(finding.segment.value_or(core::Offset{}).value));
 }
 
 /// The figures of a proven value are in the picture, so the sentence leaves them out.
@@ -178,7 +145,7 @@ QString wayToRecords(const ProblemFacts& facts)
 QString harmOfLaterProblem(const ProblemFacts& facts)
 {
     const core::CaseIncident* const incident = facts.incident();
-    if (incident == nullptr || incident->index == 0 || incident->first.kind != core::Incident::Kind::Problem) {
+    if (incident == nullptr || incident->index == 0 || !incident->isProblem()) {
         return {};
     }
     const QString harm = localized(incident->title);
@@ -283,45 +250,15 @@ bool needsPerson(const core::Step& step)
     return step.repair == nullptr && !step.takesCopy && !step.isShared();
 }
 
-QString causeTitle(const core::Finding& finding, const core::Mark& mark, const core::AccountRange* range)
-{
-    // One bit explains an index only if no other entry is wrong.
-    const bool hasOtherEntries = finding.count > 1 && finding.file.ends_with("index");
-    if (mark.isOneBit() && !hasOtherEntries) {
-        return flippedBitTitle(finding, mark);
-    }
-
-    const QString segment = formatSegment(finding.segment.value_or(core::Offset{}).value);
-    // The size is that of the first run of zeros, so it is named only if there is no other.
-    if (const auto zeros = finding.evidence.find("zeroBytes"); zeros && finding.count == 1) {
-        return ProblemText::tr("%1 of zeros in segment %2")
-            .arg(formatBytes(static_cast<std::uint64_t>(zeros->number)), segment);
-    }
-    if (const auto foreign = finding.evidence.find("foreignBytes"); foreign && finding.count == 1) {
-        const auto bytes = static_cast<std::uint64_t>(foreign->number);
-        const std::string content = finding.evidence.find("foreignContent").value_or(core::TextArg()).text;
-        if (content == "copy") {
-            return misplacedDataTitle(bytes, finding);
-        }
-        const QString title = content == "text" ? ProblemText::tr("%1 of foreign text in segment %2")
-                                                : ProblemText::tr("%1 of one repeated byte in segment %2");
-        return title.arg(formatBytes(bytes), segment);
-    }
-    // The traces are index or snapshot files that are left of a segment without its .log file.
-    if (range != nullptr && finding.evidence.find("traces") && finding.segment) {
-        return ProblemText::tr("Segment %1 is missing").arg(segment);
-    }
-    return titleOf(finding);
-}
-
 ProblemWords problemWords(const ProblemFacts& facts)
 {
     const core::Finding& finding = facts.finding;
     const bool hasPlace = facts.place < finding.places.size();
     const core::Mark unread = hasPlace ? core::markOf(finding, facts.place) : core::Mark();
     const core::Mark& mark = facts.marked.cells.empty() ? unread : facts.marked.mark;
-    const QString title = hasCopyBeyondCheck(facts) ? misplacedDataTitle(facts.copy->bytes.size(), finding)
-                                                    : causeTitle(finding, mark, facts.range());
+    const QString title =
+        localized(hasCopyBeyondCheck(facts) ? core::misplacedDataTitle(facts.copy->bytes.size(), finding)
+                                            : core::titleOfPlace(finding, mark, facts.range()));
     ProblemWords words{
         .title = ProblemText::tr("%1.").arg(title), .explanation = whatIsWrong(facts), .toDo = manualSteps(facts)};
 

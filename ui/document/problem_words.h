@@ -56,8 +56,6 @@ struct ProblemWords {
 
 /// The step is about the problem itself, and no plan does it.
 bool needsPerson(const core::Step& step);
-/// Names the cause if the evidence tells it. Otherwise it is the finding's title. `range` may be null.
-QString causeTitle(const core::Finding& finding, const core::Mark& mark, const core::AccountRange* range);
 ProblemWords problemWords(const ProblemFacts& facts);
 /// The facts of the finding that `said` lacks.
 FactList::Facts furtherFacts(const ProblemFacts& facts, const ProblemWords& said);

@@ -262,10 +262,12 @@ const CaseReplica* CaseMap::intactCopy(const core::Assessment& assessment, const
     return donor != replicas.end() ? &*donor : nullptr;
 }
 
-std::vector<const core::CaseIncident*> CaseMap::incidentsIn(const core::Assessment& assessment,
-                                                            const Scope& scope) const
+std::function<bool(std::size_t)> CaseMap::findingsIn(const core::Assessment& assessment, const Scope& scope) const
 {
-    const auto isInScope = [&](std::size_t index) {
+    if (scope == Scope{}) {
+        return {};
+    }
+    return [this, &assessment, scope](std::size_t index) {
         const core::Finding& finding = assessment.findings[index];
         if (const CaseReplica* const replica = replicaOf(finding); replica != nullptr && !replica->foreign) {
             return replica->isIn(scope);
@@ -281,10 +283,15 @@ std::vector<const core::CaseIncident*> CaseMap::incidentsIn(const core::Assessme
         const auto name = core::parsePartitionDirName(core::lastName(finding.partition()));
         return name ? name->topic == scope.topic : core::isProblem(finding);
     };
+}
 
+std::vector<const core::CaseIncident*> CaseMap::incidentsIn(const core::Assessment& assessment,
+                                                            const Scope& scope) const
+{
+    const std::function<bool(std::size_t)> isInScope = findingsIn(assessment, scope);
     std::vector<const core::CaseIncident*> shown;
     for (const core::CaseIncident& incident : assessment.incidents) {
-        if (scope == Scope{} || std::ranges::any_of(incident.findings, isInScope)) {
+        if (!isInScope || std::ranges::any_of(incident.findings, isInScope)) {
             shown.push_back(&incident);
         }
     }

@@ -63,6 +63,8 @@ struct CaseMap {
     /// A replica other than `dir` that has this offset of the same history intact; null if none is known to.
     const CaseReplica* intactCopy(const core::Assessment& assessment, const std::string& dir,
                                   core::Offset offset) const;
+    /// Tells by its index whether the scope shows a finding, as core::AnswerScope does. It refers to the assessment.
+    std::function<bool(std::size_t)> findingsIn(const core::Assessment& assessment, const Scope& scope) const;
     /// Those that the scope shows, worst first.
     std::vector<const core::CaseIncident*> incidentsIn(const core::Assessment& assessment, const Scope& scope) const;
 };

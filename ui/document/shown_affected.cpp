@@ -30,8 +30,9 @@ void addRangesOfEntry(std::vector<AffectedRange>& ranges, const core::AffectedEn
         const std::int64_t count = std::min(entry.count, span.size());
         ranges.push_back({.offsets = span,
                           .look = look,
-                          .count = isUpperBound ? core::sentence(TR("up to %1"), {core::arg::count(count)})
-                                                : core::recordsPhrase(RecordCount(count, core::CountBound::Exact)),
+                          .count = isUpperBound
+                                       ? core::sentence(TR("up to %1"), {core::arg::count(count)})
+                                       : core::recordsPhrase(core::RecordCount(count, core::CountBound::Exact)),
                           .state = core::sentence(state)});
     }
 }

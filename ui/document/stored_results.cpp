@@ -4,6 +4,7 @@
 
 #include "core/case/sent_files/evidence_kind.h"
 #include "core/cluster/merge_results.h"
+#include "core/diagnosis/answer/lead.h"
 #include "core/io/disk_file.h"
 #include "core/io/saved_text.h"
 #include "ui/document/document.h"
@@ -30,9 +31,9 @@ core::Result<SharedResults> mergeIfResults(const std::vector<std::string>& paths
 QString summaryOfResults(const core::ClusterReport& merged)
 {
     const core::Assessment& found = merged.assessment;
-    const bool hasProblem = found.verdict.problem.severity && !found.incidents.empty();
+    const core::Lead lead = core::leadOf(found);
     QStringList paragraphs{
-        hasProblem ? localized(found.incidents.front().title) : wordProblem(found.verdict.problem),
+        !lead.problems.empty() ? localized(lead.headline.text.whole()) : wordProblem(found.verdict.problem),
         localized(found.summary),
         Document::tr("These are stored results of seglens check. The report has all incidents and steps.")};
     paragraphs.removeAll(QString());

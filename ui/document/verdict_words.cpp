@@ -1,7 +1,6 @@
 #include "ui/document/verdict_words.h"
 
-#include <QRegularExpression>
-
+#include "core/base/phrase.h"
 #include "core/case/known_copies.h"
 #include "core/diagnosis/answer_types/loss_words.h"
 #include "core/diagnosis/permission/start_facts.h"
@@ -10,13 +9,6 @@
 namespace ui {
 
 constexpr std::size_t kMostStepsTold = 8;
-
-std::pair<QString, QString> splitSentence(const QString& text)
-{
-    static const QRegularExpression end(QStringLiteral("\\.( |$)|。"));
-    const qsizetype at = text.indexOf(end);
-    return {text.left(at), at < 0 ? QString() : text.mid(at + 1).trimmed()};
-}
 
 QString withGivenUp(const QString& allClear, const VerdictWords& words)
 {
@@ -56,6 +48,7 @@ VerdictWords wordVerdict(const core::Verdict& verdict, const core::Coverage& cov
     const core::Text givenUp = core::givenUpSentence(verdict.affected());
     if (!givenUp.empty() && !verdict.problem.severity) {
         words.givenUp = localized(givenUp);
+        words.leadSize = words.headline.size() + 1; // with its full stop
         words.headline = withGivenUp(words.headline, words);
     }
     words.details = localizedAll(verdict.problem.details);
@@ -72,7 +65,7 @@ VerdictWords wordVerdict(const core::Verdict& verdict, const core::Coverage& cov
     const auto say = [](const char* text) { return localized(core::sentence(text)); };
     words.adviceText = coverage.live                            ? say(TR("Broker is running: do not modify files"))
                        : reading                                ? say(TR("The check is still running"))
-                       : first != steps.end() && !first->repair ? splitSentence(localized(first->text)).first
+                       : first != steps.end() && !first->repair ? localized(core::phraseOf(first->text).lead)
                        : verdict.problem.rating == core::Rating::Healthy ? besideAllClear(verdict, coverage, words)
                                                                          : QString();
     words.keepsAdvice = verdict.problem.rating == core::Rating::Healthy && coverage.remoteSegments;

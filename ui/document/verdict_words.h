@@ -16,6 +16,7 @@ struct VerdictWords {
 
     Look look = Look::Info;
     QString headline = {};
+    qsizetype leadSize = 0;   // of the headline, in characters; 0: all of it is its lead
     QStringList details = {}; // at most two sentences
     QString adviceText = {};  // what comes first, unless that is the button's repair
     QStringList steps = {};
@@ -41,7 +42,4 @@ VerdictWords wordScope(const core::Assessment& whole, std::span<const core::Case
 bool isAllClearOfCopy(const core::Assessment* assessment);
 /// Takes the place of that all-clear, since the broker still has the problem.
 VerdictWords wordRepairedCopy();
-/// The first sentence without its full stop, and the rest.
-std::pair<QString, QString> splitSentence(const QString& text);
-
 } // namespace ui

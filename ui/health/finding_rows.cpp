@@ -6,6 +6,7 @@
 #include <unordered_map>
 
 #include "core/diagnosis/affected/harmed_offsets.h"
+#include "core/diagnosis/answer/cause_title.h"
 #include "core/diagnosis/incidents/consumer_effects.h"
 #include "core/diagnosis/incidents/problem_order.h"
 #include "ui/document/names.h"
@@ -26,7 +27,7 @@ class FindingRowText {
 QString rowTitleOf(const core::Finding& finding, const core::Account* account)
 {
     const core::Mark mark = finding.places.empty() ? core::Mark() : core::markOf(finding, 0);
-    return causeTitle(finding, mark, core::harmedRange(finding, 0, account));
+    return localized(core::titleOfPlace(finding, mark, core::harmedRange(finding, 0, account)));
 }
 
 bool passesFilter(const core::Finding& finding, const FindingFilter& filter)
@@ -175,7 +176,7 @@ std::vector<ProblemList::Row> wordProblemRows(const FindingRows& rows, std::span
                              .offsets = offsetsOfFinding(cause, account)};
         if (problem.incident != nullptr) {
             row.look = lookOf(problem.incident->severity);
-            row.mark = markOfIncident(*problem.incident);
+            row.mark = signOf(core::labelOf(*problem.incident)).mark;
             row.label = localized(core::labelOf(*problem.incident).banner);
         }
 

@@ -8,15 +8,19 @@
 
 #include <algorithm>
 
+#include "core/diagnosis/answer/loss_cells.h"
 #include "core/diagnosis/catalogue/named_facts.h"
 #include "core/diagnosis/follow_up/follow_up.h"
 #include "core/diagnosis/headlines/note_interest.h"
+#include "core/diagnosis/headlines/problem_words.h"
 #include "core/diagnosis/headlines/source_question.h"
 #include "core/diagnosis/replica_survey/surveyed_partition.h"
+#include "core/io/path.h"
 #include "core/report/ticket/report_damage.h"
 #include "ui/chart/segment_strip.h"
 #include "ui/overview/case_sections.h"
 #include "ui/overview/log_events.h"
+#include "ui/overview/loss_rows.h"
 #include "ui/overview/step_section.h"
 #include "ui/timeline/range_rows.h"
 #include "ui/widgets/fold_row.h"
@@ -93,22 +97,32 @@ void orderTabsFromTop(QWidget* widget, QWidget*& previous)
 
 } // namespace
 
-AnswerPane::AnswerPane(QWidget* disks, QWidget* treemap, QWidget* parent)
+AnswerPane::AnswerPane(QWidget* disks, QWidget* treemap, QWidget* tablePlace, QWidget* parent)
     : QWidget(parent)
     , lead_(new SectionColumn(this))
-    , problemList_(new ProblemList(this))
+    , tablePlace_(tablePlace)
+    , listPlace_(new QWidget(this))
+    , problemList_(new ProblemList(listPlace_))
     , problem_(new SectionColumn(this))
     , disks_(disks)
     , others_(new SectionColumn(this))
     , treemap_(treemap)
-    , area_(new SectionArea(this, {lead_, problemList_, problem_, disks_, others_, {treemap_, 1}}))
+    , area_(new SectionArea(this, {lead_, listPlace_, problem_, disks_, others_, {treemap_, 1}}))
     , fold_(new FoldRow(this))
     , noteList_(new ProblemList(this))
     , noteArea_(new SectionArea(this, {noteList_}))
 {
     layOut();
 
-    connect(problemList_, &ProblemList::rowChosen, this, &AnswerPane::showProblem);
+    connect(problemList_, &ProblemList::rowChosen, this, [this](int row) {
+        if (row >= std::ssize(incidentOfRow_)) { // the fold
+            isTableUnfolded_ = true;
+            listProblems({});
+            problemList_->setCurrentRow(row);
+        }
+        showProblem();
+    });
+    onEvent(this, {QEvent::Resize}, [this] { fitTable(); });
     connect(problemList_, &ProblemList::rowEntered, this, [this] {
         if (const SectionOffer* const way = wayToProblem()) {
             SectionOffer(*way).run(); // a copy, because the move replaces the sections
@@ -130,27 +144,32 @@ void AnswerPane::layOut()
 {
     layColumn(this, {{area_, 1}, fold_, {noteArea_, 1}});
 
+    layColumn(listPlace_, {problemList_});
     problemList_->table().setObjectName(QStringLiteral("overview.problems"));
     noteList_->table().setObjectName(QStringLiteral("overview.noteList"));
     fold_->setObjectName(QStringLiteral("overview.notes"));
     noteList_->hideHeader();
-    for (QWidget* const absent : std::initializer_list<QWidget*>{problemList_, fold_, noteArea_}) {
+    for (QWidget* const absent :
+         std::initializer_list<QWidget*>{problemList_, listPlace_, tablePlace_, fold_, noteArea_}) {
         absent->hide();
     }
 }
 
 void AnswerPane::setAnswer(const CaseAnswer& answer)
 {
-    const core::Text selectedTitle = selectedProblem() != nullptr ? selectedProblem()->title : core::Text();
+    const int row = problemList_->currentRow();
+    const ProblemList::Row selected =
+        row >= 0 ? problemList_->rows().at(static_cast<std::size_t>(row)) : ProblemList::Row();
     if (answer.assessment == nullptr) { // the files may have changed
         segmentsOf_.clear();
     }
     answer_.emplace(answer);
+    selected_.reset();
     area_->setAccessibleName(tr("Result of the check"));
     noteArea_->setAccessibleName(tr("Notes"));
 
     sortIncidents();
-    listProblems(selectedTitle);
+    listProblems(selected);
     showSizes();
     showProblem();
 
@@ -161,6 +180,7 @@ void AnswerPane::setAnswer(const CaseAnswer& answer)
 
 void AnswerPane::sortIncidents()
 {
+    inScope_ = {};
     problems_.clear();
     notes_.clear();
     leadingNote_ = nullptr;
@@ -169,9 +189,11 @@ void AnswerPane::sortIncidents()
     }
 
     const core::Assessment& assessment = *answer_->assessment;
-    for (const core::CaseIncident* const each : answer_->map->incidentsIn(assessment, answer_->scope)) {
-        (each->first.kind == core::Incident::Kind::Problem ? problems_ : notes_).push_back(each);
-    }
+    inScope_ = core::answerOf(assessment, {.reader = core::AnswerReader::Window,
+                                           .scope = answer_->map->findingsIn(assessment, answer_->scope)});
+    problems_ = inScope_.problems;
+    notes_ = answer_->map->incidentsIn(assessment, answer_->scope);
+    std::erase_if(notes_, [](const core::CaseIncident* each) { return each->isProblem(); });
 
     const auto leading = std::ranges::find_if(
         notes_, [&](const core::CaseIncident* note) { return mayExplainWhatUserSaw(*note, assessment); });
@@ -181,35 +203,81 @@ void AnswerPane::sortIncidents()
     }
 }
 
-void AnswerPane::listProblems(const core::Text& selectedTitle)
+void AnswerPane::listProblems(const ProblemList::Row& selected)
 {
-    const std::optional<std::size_t> wanted = std::exchange(wantedIncident_, std::nullopt);
-    const auto selected = std::ranges::find_if(problems_, [&](const core::CaseIncident* each) {
-        return wanted ? each->index == *wanted : each->title == selectedTitle;
-    });
+    const core::LossTable& table = inScope_.table;
+    std::vector<ProblemList::Row> rows =
+        table.isShown() ? rowsOfTable(table, isTableUnfolded_) : rowsOfIncidents(*answer_, problems_);
+    incidentOfRow_.clear();
+    for (std::size_t row = 0; row < rows.size() && rows[row].kind == ProblemList::Row::Kind::Problem; ++row) {
+        incidentOfRow_.push_back(table.isShown() ? table.rows[row].incident : problems_[row]->index);
+    }
 
-    problemList_->setRows(rowsOfIncidents(*answer_, problems_));
+    const std::optional<std::size_t> wanted = std::exchange(wantedIncident_, std::nullopt);
+    int current = 0;
+    for (std::size_t row = incidentOfRow_.size(); row-- > 0;) {
+        const bool wasSelected = rows[row].partition == selected.partition && rows[row].title == selected.title;
+        current = (wanted ? incidentOfRow_[row] == *wanted : wasSelected) ? static_cast<int>(row) : current;
+    }
+
+    if (QWidget* const place = table.isShown() ? tablePlace_ : listPlace_; problemList_->parentWidget() != place) {
+        place->layout()->addWidget(problemList_);
+    }
+    problemList_->setRows(std::move(rows));
     problemList_->setVisible(!problems_.empty());
+    tablePlace_->setVisible(table.isShown());
+    listPlace_->setVisible(!problems_.empty() && !table.isShown());
+    fitTable();
     if (problems_.empty()) {
         return;
     }
+
     const bool nothingIsLost = showsThatNothingIsLost(*answer_->assessment) && answer_->followUps.empty();
     problemList_->setRemark(nothingIsLost ? tr("no records are lost") : QString());
-    problemList_->setCurrentRow(selected != problems_.end() ? static_cast<int>(selected - problems_.begin()) : 0);
+    problemList_->setCurrentRow(current);
+}
+
+/// The table leaves half of the page to the selected problem and the steps.
+void AnswerPane::fitTable()
+{
+    constexpr int kMostRowsOfList = 5;
+    constexpr int kFewestRowsOfTable = 3;
+    const int room = tablePlace_->parentWidget()->height() / 2 / problemList_->rowHeight() - 1;
+    problemList_->setMostRows(problemList_->isTable() ? std::max(room, kFewestRowsOfTable) : kMostRowsOfList);
+}
+
+/// A row of the table is about one partition, also if its problem has others.
+void AnswerPane::takeChosenRow()
+{
+    selected_.reset();
+    const int current = problemList_->currentRow();
+    if (current < 0 || current >= std::ssize(incidentOfRow_)) {
+        return;
+    }
+    const auto row = static_cast<std::size_t>(current);
+    const core::Assessment& assessment = *answer_->assessment;
+    const core::CaseIncident& incident = assessment.incidents.at(incidentOfRow_[row]);
+    if (!inScope_.table.isShown() || !inScope_.table.rows[row].hasRecords()) {
+        selected_ = incident;
+        return;
+    }
+    selected_ = core::incidentAmong(assessment, incident, [&](std::size_t finding) {
+        return core::lastName(assessment.findings[finding].partition()) == inScope_.table.rows[row].partition;
+    });
 }
 
 const core::CaseIncident* AnswerPane::selectedProblem() const
 {
-    const int row = problemList_->currentRow();
-    return row >= 0 && row < std::ssize(problems_) ? problems_[static_cast<std::size_t>(row)] : nullptr;
+    return selected_ ? &*selected_ : nullptr;
 }
 
 /// The steps and the events depend on the selection too, so this fills all but the lists.
 void AnswerPane::showProblem()
 {
+    takeChosenRow();
     std::vector<Section> explained;
     if (const core::CaseIncident* const problem = selectedProblem()) {
-        const bool isHeadlineOfBar = problem == problems_.front();
+        const bool isHeadlineOfBar = problem->title == inScope_.headline.text.whole();
         explained = {
             incidentSection(*answer_, *problem, {.hasTitle = !isHeadlineOfBar, .listsFindings = listsFindings_})};
         explained.front().picture = newPicture(*problem);
@@ -234,7 +302,7 @@ void AnswerPane::showProblem()
 
     QWidget* previous = area_;
     for (QWidget* const part :
-         std::initializer_list<QWidget*>{lead_, problemList_, problem_, disks_, others_, treemap_, fold_}) {
+         std::initializer_list<QWidget*>{tablePlace_, lead_, listPlace_, problem_, disks_, others_, treemap_, fold_}) {
         orderTabsFromTop(part, previous);
     }
 }
@@ -295,29 +363,17 @@ void AnswerPane::fillStrip()
     }
 }
 
-/// The whole case has all steps. A narrower scope has those that serve one of its problems.
 std::vector<core::Step> AnswerPane::shownSteps() const
 {
-    const core::Assessment& assessment = *answer_->assessment;
-    // A start that needs proof has steps without any problem.
-    if (problems_.empty() && assessment.verdict.problem.severity) {
-        return {};
-    }
-
-    std::vector<core::Step> steps = core::stepsBeforeAnswer(assessment);
-    if (problems_.empty() && hasOpenFollowUps(assessment)) { // those of a note are folded with it
+    std::vector<core::Step> steps = inScope_.steps;
+    if (problems_.empty() && hasOpenFollowUps(*answer_->assessment)) { // those of a note are folded with it
         std::erase_if(steps, [](const core::Step& step) { return !step.incidents.empty(); });
     }
-    const bool areTooMany = steps.size() > kMostStepsOfAllProblems && selectedProblem() != nullptr;
-    if (assessment.stepsAreForOrigin || (answer_->scope == Scope{} && !areTooMany)) {
-        return steps;
+    if (steps.size() > kMostStepsOfAllProblems && selected_ && !inScope_.stepsAreForOrigin) {
+        std::erase_if(steps, [this](const core::Step& step) {
+            return !step.incidents.empty() && std::ranges::count(step.incidents, selected_->index) == 0;
+        });
     }
-
-    const Incidents served = areTooMany ? Incidents{selectedProblem()} : problems_;
-    std::erase_if(steps, [&served](const core::Step& step) {
-        const auto common = std::ranges::find_first_of(step.incidents, served, {}, {}, &core::CaseIncident::index);
-        return !step.incidents.empty() && common == step.incidents.end();
-    });
     return steps;
 }
 
@@ -406,16 +462,17 @@ void AnswerPane::showNote()
 
 bool AnswerPane::reveal(std::size_t incident)
 {
-    const auto found = std::ranges::find(problems_, incident, &core::CaseIncident::index);
-    if (found == problems_.end()) {
+    if (std::ranges::count(problems_, incident, &core::CaseIncident::index) == 0) {
         return false;
     }
-    if (*found != selectedProblem()) {
-        problemList_->setCurrentRow(static_cast<int>(found - problems_.begin()));
+    if (!selected_ || selected_->index != incident) {
+        isTableUnfolded_ = isTableUnfolded_ || std::ranges::count(incidentOfRow_, incident) == 0;
+        wantedIncident_ = incident;
+        listProblems({});
         showProblem();
     }
     keepsSizesInView_ = false;
-    area_->verticalScrollBar()->setValue(problemList_->y());
+    area_->verticalScrollBar()->setValue(problemList_->isTable() ? problem_->y() : listPlace_->y());
     return true;
 }
 
@@ -458,7 +515,7 @@ const SectionOffer* AnswerPane::wayToProblem() const
 void AnswerPane::addRareActions(QMenu& menu)
 {
     if (const core::CaseIncident* const incident = selectedProblem() != nullptr ? selectedProblem() : leadingNote_) {
-        const QString topic = QString::fromStdString(answer_->finding(incident->first.cause).id);
+        const QString topic = QString::fromStdString(answer_->causeOf(*incident).id);
         menu.addAction(tr("Explain"), this, [this, topic] { showHelp(this, topic); });
 
         QAction* const findings = addSwitch(menu, tr("List All Findings"), listsFindings_, this, [this](bool isOn) {

@@ -6,6 +6,7 @@
 #include <QPointer>
 #include <QWidget>
 
+#include "core/diagnosis/answer/answer.h"
 #include "core/storage/segment/partition.h"
 #include "ui/overview/case_answer.h"
 #include "ui/overview/problem_section.h"
@@ -20,8 +21,9 @@ class SegmentStrip;
 class AnswerPane : public QWidget {
     Q_OBJECT
 public:
-    /// The pane places the two widgets, and shows or hides them.
-    AnswerPane(QWidget* disks, QWidget* treemap, QWidget* parent);
+    /// The pane places `disks` and `treemap`, and shows or hides them. A table of several partitions needs the width of
+    /// the page, so the list of problems then moves into `tablePlace`, which must have a layout.
+    AnswerPane(QWidget* disks, QWidget* treemap, QWidget* tablePlace, QWidget* parent);
 
     /// The selected problem stays selected if the new answer has it too.
     void setAnswer(const CaseAnswer& answer);
@@ -52,7 +54,9 @@ private:
 
     void layOut();
     void sortIncidents();
-    void listProblems(const core::Text& selectedTitle);
+    void listProblems(const ProblemList::Row& selected);
+    void fitTable();
+    void takeChosenRow();
     void showProblem();
     QWidget* newPicture(const core::CaseIncident& problem);
     void fillStrip();
@@ -65,7 +69,11 @@ private:
     void showNote();
 
     std::optional<CaseAnswer> answer_;
+    core::Answer inScope_;
     Incidents problems_;
+    std::vector<std::size_t> incidentOfRow_;     // of the list, without a fold and a total
+    std::optional<core::CaseIncident> selected_; // for the partition of its row
+    bool isTableUnfolded_ = false;
     Incidents notes_;
     const core::CaseIncident* leadingNote_ = nullptr; // stands in for a problem; not among notes_
     bool listsFindings_ = false;
@@ -77,6 +85,8 @@ private:
 
     // From the top.
     SectionColumn* lead_;
+    QWidget* tablePlace_;
+    QWidget* listPlace_;
     ProblemList* problemList_;
     SectionColumn* problem_;
     QPointer<SegmentStrip> strip_;

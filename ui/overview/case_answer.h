@@ -25,6 +25,7 @@ struct CaseAnswer {
     QString repairButton = {}; // its name in the bar; empty if the bar has none
 
     const core::Finding& finding(std::size_t index) const { return assessment->findings.at(index); }
+    const core::Finding& causeOf(const core::CaseIncident& incident) const { return finding(incident.first.cause); }
 };
 
 /// `records` must outlive all that shows the answer.

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/base/phrase.h"
 #include "core/case/case_evidence.h"
 #include "core/diagnosis/follow_up/follow_up_words.h"
 #include "core/diagnosis/log_answers/recent_deletions.h"
@@ -112,11 +113,15 @@ Section permissionSection(const CaseAnswer& answer)
     // The bar has the first objection to a start, though without its reason if the start is only not proven safe.
     const core::Assessment& assessment = *answer.assessment;
     const core::StartState state = core::toldPermission(assessment).state();
-    QStringList sentences = localizedAll(core::shownPermission(assessment));
+    const std::vector<core::Text> shown = core::shownPermission(assessment);
+    QStringList sentences = localizedAll(shown);
     const bool isInBar = state != core::StartState::Safe || !assessment.verdict.problem.severity;
-    const QString first = isInBar && !sentences.isEmpty() ? sentences.takeFirst() : QString();
-    if (const QString reason = splitSentence(first).second; state == core::StartState::Unknown && !reason.isEmpty()) {
-        sentences.prepend(CaseWords::tr("Why the start is not proven safe: %1").arg(reason));
+    if (isInBar && !shown.empty()) {
+        sentences.removeFirst();
+        if (const core::Text reason = core::phraseOf(shown.front()).rest;
+            state == core::StartState::Unknown && !reason.empty()) {
+            sentences.prepend(CaseWords::tr("Why the start is not proven safe: %1").arg(localized(reason)));
+        }
     }
     sentences << localized(core::permissionBelowSteps(assessment));
 
@@ -204,7 +209,7 @@ Section caveatSection(const CaseAnswer& answer)
     if (start == core::StartState::Unsafe || assessment.question != nullptr) {
         caveats << localized(assessment.summary);
     } else if (answer.subject != nullptr && !answer.subject->evidence().logs.empty()) {
-        caveats << splitSentence(localized(assessment.summary)).second; // which logs were read
+        caveats << localized(core::phraseOf(assessment.summary).rest); // which logs were read
     }
 
     caveats << localizedAll(assessment.verdict.startup.notes)

@@ -61,7 +61,7 @@ bool hasLogEvents(const core::Assessment& assessment, const core::CaseIncident& 
 /// Those with its findings, and those with another replica of its partition.
 std::set<std::size_t> brokersOfProblem(const CaseAnswer& answer, const core::CaseIncident& problem)
 {
-    const std::string partition = core::lastName(answer.finding(problem.first.cause).partition());
+    const std::string partition = core::lastName(answer.causeOf(problem).partition());
     std::set<std::size_t> brokers;
     for (const CaseReplica& replica : answer.map->replicas) {
         if (replica.name == partition) {

@@ -136,10 +136,14 @@ void PartitionsView::layOut()
     layColumn(topics_->tree().viewport(), {{toMetadata_, 0, Qt::AlignTop}}, {scaled(26), scaled(8), scaled(8), 0});
 
     disks_ = new DiskBars(this);
-    answer_ = new AnswerPane(disks_, sizes_, this);
+    auto* const tablePlace = new QWidget(this);
+    layColumn(tablePlace, {});
+    auto* const panes = new QWidget(this);
+    answer_ = new AnswerPane(disks_, sizes_, tablePlace, panes);
     right_ = new QWidget(this);
     layRow(right_, {newRule(QFrame::VLine), {topics_, 1}});
-    layRow(this, {{answer_, 1}, right_});
+    layRow(panes, {{answer_, 1}, right_});
+    layColumn(this, {tablePlace, {panes, 1}});
 }
 
 void PartitionsView::connectTopics()

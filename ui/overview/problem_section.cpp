@@ -10,6 +10,7 @@
 #include <unordered_set>
 
 #include "core/diagnosis/affected/harmed_offsets.h"
+#include "core/diagnosis/answer/cause_title.h"
 #include "core/diagnosis/catalogue/check_row.h"
 #include "core/diagnosis/headlines/source_question.h"
 #include "core/diagnosis/incidents/incident_text.h"
@@ -87,22 +88,11 @@ QString harmedOffsetsText(const HarmedOffsets& harmed)
                              : rangeText(span.from.value, span.to.value);
 }
 
-/// As on the Health page, unless the title of a setting or a log line would say too little.
-QString titleInList(const core::Finding& cause, const HarmedOffsets& harmed)
-{
-    if (const core::Text own = shortTitleOf(cause); own != core::findingTitle(cause)) {
-        return localized(own);
-    }
-    const core::Mark mark = cause.places.empty() ? core::Mark() : core::markOf(cause, 0);
-    return causeTitle(cause, mark,
-                      core::harmedRange(cause, 0, harmed.replica != nullptr ? &harmed.replica->account : nullptr));
-}
-
 /// The names of the partitions with a repeat, except that of the first occurrence.
 std::vector<std::string> otherPartitionsOf(const CaseAnswer& answer, const core::CaseIncident& incident)
 {
     // The empty name is that of findings without a partition.
-    std::unordered_set<std::string> seen{core::lastName(answer.finding(incident.first.cause).partition()), {}};
+    std::unordered_set<std::string> seen{core::lastName(answer.causeOf(incident).partition()), {}};
     std::vector<std::string> others;
     for (const std::size_t repeat : incident.repeats) {
         if (std::string name = core::lastName(answer.finding(repeat).partition()); seen.insert(name).second) {
@@ -178,7 +168,7 @@ SectionOffer offerToCompare(const CaseAnswer& answer, const core::CaseIncident& 
     }
 
     // If the replica of the cause has no directory, any other replica of the partition will do.
-    const CaseReplica* const own = answer.map->replicaOf(answer.finding(incident.first.cause));
+    const CaseReplica* const own = answer.map->replicaOf(answer.causeOf(incident));
     const auto any = std::ranges::find(answer.map->replicas, survey->partition.name, &CaseReplica::name);
     if (any == answer.map->replicas.end()) {
         return {};
@@ -205,7 +195,7 @@ void explainQuestion(Section& section, const core::SourceQuestion& question)
 
 void explainIncident(Section& section, const CaseAnswer& answer, const core::CaseIncident& incident)
 {
-    const core::Text likelyCause = core::sentence(TR("Likely cause: %1"), {answer.finding(incident.first.cause).cause});
+    const core::Text likelyCause = core::sentence(TR("Likely cause: %1"), {answer.causeOf(incident).cause});
     std::vector<core::Text> proof = incident.why;
     const bool namesCause = std::erase(proof, likelyCause) > 0;
 
@@ -238,9 +228,9 @@ void listFindings(Section& section, const CaseAnswer& answer, const core::CaseIn
 
 HarmedOffsets harmedOffsetsOf(const CaseAnswer& answer, const core::CaseIncident& incident)
 {
-    const core::Finding& cause = answer.finding(incident.first.cause);
+    const core::Finding& cause = answer.causeOf(incident);
     const core::ReplicaAccount* const replica = accountOfFinding(*answer.assessment, cause);
-    if (replica == nullptr || incident.first.kind != core::Incident::Kind::Problem) {
+    if (replica == nullptr || !incident.isProblem()) {
         return {};
     }
 
@@ -259,28 +249,30 @@ HarmedOffsets harmedOffsetsOf(const CaseAnswer& answer, const core::CaseIncident
 
 ProblemList::Row rowOfIncident(const CaseAnswer& answer, const core::CaseIncident& incident)
 {
-    if (incident.first.kind != core::Incident::Kind::Problem) {
+    if (!incident.isProblem()) {
         return {.title = localized(incident.title)};
     }
 
-    const core::Finding& cause = answer.finding(incident.first.cause);
+    const core::Finding& cause = answer.causeOf(incident);
     QString partition = escapedName(core::lastName(cause.partition()));
     if (const std::size_t others = otherPartitionsOf(answer, incident).size(); others > 0 && !partition.isEmpty()) {
         partition += QStringLiteral(" +") + formatCount(others);
     }
 
     const HarmedOffsets harmed = harmedOffsetsOf(answer, incident);
-    return {.look = lookOf(incident.first.severity),
-            .mark = markOfIncident(incident.first),
-            .label = localized(core::labelOf(incident.first).banner),
+    const core::ProblemLabel label = core::labelOf(incident.first);
+    return {.look = signOf(label).look,
+            .mark = signOf(label).mark,
+            .label = localized(label.banner),
             .partition = partition,
-            .title = titleInList(cause, harmed),
+            .title =
+                localized(core::titleOfCause(cause, harmed.replica != nullptr ? &harmed.replica->account : nullptr)),
             .offsets = harmedOffsetsText(harmed)};
 }
 
 Section incidentSection(const CaseAnswer& answer, const core::CaseIncident& incident, IncidentParts parts)
 {
-    const core::Finding& cause = answer.finding(incident.first.cause);
+    const core::Finding& cause = answer.causeOf(incident);
     const QString place = placeTitleOf(answer, cause);
     const QString file = escapedName(core::lastName(cause.file));
     Section section{.name = "overview.problem",
@@ -313,7 +305,7 @@ Section incidentSection(const CaseAnswer& answer, const core::CaseIncident& inci
 
 const core::SurveyedPartition* comparedReplicasOf(const CaseAnswer& answer, const core::CaseIncident& incident)
 {
-    const core::Finding& cause = answer.finding(incident.first.cause);
+    const core::Finding& cause = answer.causeOf(incident);
     const std::vector<core::SurveyedPartition>& all = answer.assessment->replicas;
     const auto found = std::ranges::find(all, core::lastName(cause.partition()),
                                          [](const core::SurveyedPartition& each) { return each.partition.name; });

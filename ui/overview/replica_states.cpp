@@ -21,7 +21,8 @@
 #include <limits>
 #include <set>
 
-#include "core/case/log_messages/log_messages.h"
+#include "core/diagnosis/answer/cause_title.h"
+#include "core/diagnosis/incidents/problem_order.h"
 #include "core/diagnosis/replicas/replica_findings.h"
 #include "core/io/path.h"
 #include "core/storage/internal_topics/cluster_state.h"
@@ -85,23 +86,6 @@ std::vector<std::size_t> replicaIndexesAround(const CaseMap& map, const std::str
 
 } // namespace
 
-/// The title of a finding about a wrong setting does not name the setting, so the row says what the topic needs.
-/// If the setting has already cost records, the title stays.
-core::Text shortTitleOf(const core::Finding& cause)
-{
-    const std::optional<core::TextArg> required = cause.evidence.find("required");
-    const bool hasLostRecords = cause.sentence.args.find("lastDeleted").has_value();
-    if (required && cause.has(core::Trait::DependsOnSettings) && !hasLostRecords) {
-        return core::sentence(TR("Needs %1"), {*required});
-    }
-
-    // All findings that quote a server log share a few titles, but each known message has its own.
-    const std::optional<core::TextArg> quoted = cause.evidence.find("message");
-    const core::LogMessage* const message =
-        quoted && cause.has(core::Trait::Logged) ? core::findLogMessage(quoted->text) : nullptr;
-    return message != nullptr ? core::sentence(message->title) : core::findingTitle(cause);
-}
-
 std::size_t RowProblem::rank() const
 {
     // Both the incidents and the values of Look are ordered worst first.
@@ -149,7 +133,7 @@ void ReplicaStates::evaluate(std::optional<std::size_t> broker)
 
     if (assessment_ != nullptr) {
         for (const core::CaseIncident& incident : assessment_->incidents) {
-            if (incident.first.kind == core::Incident::Kind::Problem) {
+            if (incident.isProblem()) {
                 addIncident(incident);
             }
         }
@@ -162,7 +146,7 @@ void ReplicaStates::addIncident(const core::CaseIncident& incident)
 {
     // A row names the cause, and not a finding that follows from it. `incident.first` is the first place with this
     // cause. `repeats` are the causes in the other places, which keep their own titles.
-    const core::Text causeTitle = shortTitleOf(assessment_->findings[incident.first.cause]);
+    const core::Text causeTitle = core::shortTitleOf(assessment_->findings[incident.first.cause]);
     const std::set<std::size_t> repeats(incident.repeats.begin(), incident.repeats.end());
 
     for (const std::size_t index : incident.findings) {
@@ -172,8 +156,8 @@ void ReplicaStates::addIncident(const core::CaseIncident& incident)
         }
         const auto problem = std::make_shared<const RowProblem>(
             RowProblem{.look = lookOf(incident.first.severity),
-                       .mark = markOfIncident(incident.first),
-                       .title = repeats.contains(index) ? shortTitleOf(finding) : causeTitle,
+                       .mark = signOf(core::labelOf(incident.first)).mark,
+                       .title = repeats.contains(index) ? core::shortTitleOf(finding) : causeTitle,
                        .sentence = finding.sentence,
                        .incident = incident.index,
                        .dependsOnAnswer = incident.asksForSource()});

@@ -15,9 +15,6 @@ struct ClusterPartition;
 
 namespace ui {
 
-/// A few words for a row that names this cause.
-core::Text shortTitleOf(const core::Finding& cause);
-
 /// The first thing that is wrong with a topic or a partition.
 struct RowProblem {
     Look look = Look::Info; // Info: not all of it could be checked

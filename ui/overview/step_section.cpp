@@ -13,6 +13,7 @@
 #include <algorithm>
 #include <set>
 
+#include "core/base/phrase.h"
 #include "core/diagnosis/answer_types/listed_steps.h"
 #include "core/diagnosis/answer_types/loss_words.h"
 #include "core/diagnosis/answer_types/step_command.h"
@@ -373,7 +374,8 @@ private:
             const auto plan = [&pages = answer_.context.pages, request = step.repair] {
                 pages.planRepair(core::withChoices(*request, {}, /*givesUp=*/false));
             };
-            const QString work = splitSentence(localized(step.text)).first.left(kLongestMenuText);
+            const QString work = localized(core::sentence("%1", {core::arg::clause(core::phraseOf(step.text).lead)}))
+                                     .left(kLongestMenuText);
             section_.rareOffers.push_back({"step.plan", tr("Plan Only: %1…").arg(work), plan});
         }
     }

@@ -8,6 +8,7 @@
 
 #include "ui/plan/plan_files.h"
 #include "ui/plan/plan_strips.h"
+#include "ui/plan/plan_table.h"
 #include "ui/plan/plan_topic_id.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/fonts.h"
@@ -113,9 +114,10 @@ PlanPage::PlanPage(QWidget* parent)
     bands_ = layColumn(nullptr, {});
     QWidget* const choices = buildChoices(sheet);
     topicId_ = new PlanTopicId(sheet);
+    table_ = new PlanTable(sheet);
     strips_ = new PlanStrips(sheet);
     files_ = new PlanFiles(sheet);
-    layColumn(sheet, {bands_, choices, topicId_, strips_, {files_, 1}, boxStretch(0)});
+    layColumn(sheet, {bands_, choices, topicId_, table_, strips_, {files_, 1}, boxStretch(0)});
 
     panes_ = new QSplitter(Qt::Vertical, this);
     panes_->setChildrenCollapsible(false);

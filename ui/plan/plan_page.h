@@ -18,6 +18,7 @@ namespace ui {
 class ElidedLabel;
 class PlanFiles;
 class PlanStrips;
+class PlanTable;
 class PlanTopicId;
 
 class PlanPage : public QWidget {
@@ -32,6 +33,7 @@ public:
     void setShowsDetails(bool shows);
     bool showsDetails() const { return showsDetails_; }
 
+    PlanTable& table() const { return *table_; }
     PlanStrips& strips() const { return *strips_; }
     PlanFiles& files() const { return *files_; }
     PlanTopicId& topicId() const { return *topicId_; }
@@ -75,6 +77,7 @@ private:
     QBoxLayout* choiceRow_ = nullptr;
     std::map<PlanChoice, Choice> choices_;
     PlanTopicId* topicId_ = nullptr;
+    PlanTable* table_ = nullptr;
     PlanStrips* strips_ = nullptr;
     PlanFiles* files_ = nullptr;
     QBoxLayout* footerRow_ = nullptr;

@@ -19,6 +19,7 @@
 #include "ui/plan/plan_files.h"
 #include "ui/plan/plan_page.h"
 #include "ui/plan/plan_strips.h"
+#include "ui/plan/plan_table.h"
 #include "ui/plan/plan_topic_id.h"
 #include "ui/records/record_actions.h"
 #include "ui/records/step_export.h"
@@ -58,6 +59,7 @@ PlanView::PlanView(const ViewContext& context, QWidget* parent)
     buildBytesPane();
 
     connect(page_, &PlanPage::chosen, this, &PlanView::choose);
+    connect(&page_->table(), &PlanTable::toggled, this, &PlanView::setRepaired);
     connect(page_, &PlanPage::pressed, this, &PlanView::press);
     connect(&page_->topicId(), &PlanTopicId::chosen, this, &PlanView::takeTopicId);
     connect(&page_->files().steps(), &PlanStepsModel::choiceChanged, this, &PlanView::checkOutcome);
@@ -231,6 +233,7 @@ void PlanView::refresh()
                                "crashed, which is also how Kafka treats them at startup."));
     }
     page_->setContent(wordPlan(facts_));
+    page_->table().setEnabled(state() != State::Executing && !isRecord());
     setAccessibleName(paragraphOf({page_->content().title, page_->content().subtitle}));
 
     const bool isAhead = state() == State::Planning || state() == State::Ready;

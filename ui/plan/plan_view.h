@@ -78,6 +78,9 @@ private:
     void setCopies(std::vector<std::string> paths);
     void setAcceptsLoss(bool accepts);
     std::string knownTopicId(const core::RepairRequest& request) const;
+    void setRepaired(const std::string& partition, bool isRepaired);
+    std::vector<std::string> plannedDirs() const;
+    void showTable();
     void takeTopicId(const QString& id);
     QString whyNoPlan() const;
     void makePlan();
@@ -96,6 +99,7 @@ private:
     std::vector<std::string> copies_;         // of other replicas
     std::optional<bool> acceptsLoss_;         // nothing: as asked for or advised
     std::optional<std::string> typedTopicId_; // nothing: as the files tell it
+    std::set<std::string> leftOut_;           // partitions of the table
     bool wholeCase_ = false;                  // rather than the open partition
 
     PlanFacts facts_;

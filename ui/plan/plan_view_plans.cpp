@@ -1,6 +1,7 @@
 // The plan page: what it is asked for, and how its plan is made. Every change of a choice, of the settings or of the
 // files makes a new plan, so the one that runs is always the one that is shown.
 
+#include "core/diagnosis/answer/lead.h"
 #include "core/io/spool.h"
 #include "core/remedy/repair/planner/case_repair.h"
 #include "core/remedy/repair/planner/offered_repairs.h"
@@ -11,6 +12,7 @@
 #include "ui/plan/plan_files.h"
 #include "ui/plan/plan_page.h"
 #include "ui/plan/plan_strips.h"
+#include "ui/plan/plan_table.h"
 #include "ui/plan/plan_view.h"
 #include "ui/widgets/error_words.h"
 
@@ -31,6 +33,7 @@ void PlanView::setRequest(std::optional<core::RepairRequest> request)
     aim_.clear();
     copies_ = asked_ ? asked_->replicas : std::vector<std::string>();
     acceptsLoss_.reset();
+    leftOut_.clear();
     typedTopicId_.reset();
 }
 
@@ -81,7 +84,7 @@ std::set<std::string> PlanView::casePartitions() const
         return wholeCase_ ? std::set<std::string>() : std::set{partition->dir};
     }
     std::set<std::string> names;
-    for (const std::string& dir : context_.pages.repairDirs()) {
+    for (const std::string& dir : plannedDirs()) {
         names.insert(core::lastName(dir));
     }
     return names;
@@ -160,6 +163,77 @@ void PlanView::setAcceptsLoss(bool accepts)
     }
 }
 
+void PlanView::setRepaired(const std::string& partition, bool isRepaired)
+{
+    if (state() == State::Executing || isRecord()) {
+        return;
+    }
+    if (isRepaired) {
+        leftOut_.erase(partition);
+    } else {
+        leftOut_.insert(partition);
+    }
+    if (!leftOut_.empty() && plannedDirs().empty()) { // which would stand for all
+        leftOut_.erase(partition);
+    }
+    showTable();
+    makePlan();
+}
+
+/// The replicas that the user has selected, without those that were left out. Empty: all.
+std::vector<std::string> PlanView::plannedDirs() const
+{
+    std::vector<std::string> dirs = context_.pages.repairDirs();
+    const SharedAssessment checked = context_.document.assessment();
+    if (leftOut_.empty() || checked == nullptr) {
+        return dirs;
+    }
+    if (dirs.empty()) {
+        std::set<std::string> withProblem;
+        for (const core::Finding& finding : checked->findings) {
+            if (core::isProblem(finding) && !finding.partition().empty()) {
+                withProblem.insert(finding.partition());
+            }
+        }
+        dirs.assign(withProblem.begin(), withProblem.end());
+    }
+    std::erase_if(dirs, [this](const std::string& dir) { return leftOut_.contains(core::lastName(dir)); });
+    return dirs;
+}
+
+/// The rows are those of the answer. Once there is a plan, they say what it makes of the records, with its copies.
+void PlanView::showTable()
+{
+    const SharedAssessment checked = context_.document.assessment();
+    std::vector<core::LossRow> rows;
+    if (checked != nullptr && context_.document.isLogDir() && !asked_ && aim_.empty() && isStaged(way())) {
+        rows = core::leadOf(*checked).table.rows;
+    }
+
+    // Only a partition with a problem of its own can be asked for.
+    std::set<std::string> offered;
+    const std::vector<std::string> selected = context_.pages.repairDirs();
+    for (const core::Finding& finding : rows.empty() ? std::span<const core::Finding>() : checked->findings) {
+        if (core::isProblem(finding) && (selected.empty() || std::ranges::count(selected, finding.partition()) > 0)) {
+            offered.insert(core::lastName(finding.partition()));
+        }
+    }
+    std::erase_if(rows,
+                  [&](const core::LossRow& row) { return !row.hasRecords() || !offered.contains(row.partition); });
+
+    const std::shared_ptr<const core::PlanSummary>& summary = facts_.planned.summary;
+    for (core::LossRow& row : rows) {
+        if (const core::AffectedPartition* const planned = summary ? summary->affected.find(row.partition) : nullptr) {
+            const core::LossRow counted = core::recordsOfRow(*planned);
+            row.lost = counted.lost;
+            row.atRisk = counted.atRisk;
+            row.exportable = counted.exportable;
+            row.outcome = counted.outcome;
+        }
+    }
+    page_->table().setRows(rows.size() > 1 ? rows : std::vector<core::LossRow>(), leftOut_);
+}
+
 std::string PlanView::knownTopicId(const core::RepairRequest& request) const
 {
     const Document& document = context_.document;
@@ -190,7 +264,7 @@ PlanSource PlanView::source() const
         source.subject = document.wholeCase();
         source.found = source.found != nullptr && document.usesCaseAssessment() ? document.caseAssessment() : nullptr;
     } else if (document.isLogDir()) {
-        source.dirs = context_.pages.repairDirs();
+        source.dirs = plannedDirs();
     }
     // A broker that starts on a repaired copy sees the files of a crash.
     if (source.subject != nullptr && source.subject->hasLiveCopy()) {
@@ -225,6 +299,9 @@ void PlanView::makePlan()
     waiting_ = false;
     page_->files().steps().setPlan(nullptr);
     page_->strips().setPlaces({});
+    if (leftOut_.empty()) { // otherwise the user is at its check boxes
+        page_->table().setRows({}, {});
+    }
     bytes_->hide();
     path_ = pathOnDisk(document);
     replica_ = document.openReplica() != nullptr ? document.openReplica()->dir : std::string();
@@ -278,6 +355,7 @@ void PlanView::takePlan(const core::Result<PlannedRepair>& result)
                                    isChoosable(*plan()) && way().verb == core::RepairRequest::Verb::Rebuild,
                                    facts_.planned.checkpoints);
     page_->strips().setPlaces(placesOf(facts_.planned));
+    showTable();
     checkOutcome();
     focusFiles();
 }

@@ -134,8 +134,10 @@ ReportDialog::ReportDialog(Document& document, const QString& language, std::vec
         ++row;
     };
     about_->addItem(tr("The whole log directory"));
-    about_->addItem(tr("The %Ln selected partition(s)", nullptr, static_cast<int>(chosen_.size())));
-    if (document.isLogDir() && !chosen_.empty()) {
+    about_->addItem(isInReportedCase(document)
+                        ? tr("Only %1").arg(document.title())
+                        : tr("The %Ln selected partition(s)", nullptr, static_cast<int>(chosen_.size())));
+    if (isInReportedCase(document) || (document.isLogDir() && !chosen_.empty())) {
         about_->setCurrentIndex(chosen_.size() > 1 ? 1 : 0); // one is always current, chosen or not
         add(tr("&Scope"), QStringLiteral("report.about"), about_, nullptr);
     } else {
@@ -219,7 +221,8 @@ ReportRequest ReportDialog::request() const
             comment_->toPlainText().trimmed(),
             backupRoot_,
             paths_->isChecked(),
-            payloads_->currentIndex() == kContentsInFigures};
+            payloads_->currentIndex() == kContentsInFigures,
+            about_->currentIndex() == 1};
 }
 
 void ReportDialog::setRequest(const ReportRequest& request)
@@ -228,7 +231,7 @@ void ReportDialog::setRequest(const ReportRequest& request)
     language_->setCurrentIndex(language_->findData(request.language));
     const int inFigures = request.contentsInFigures ? kContentsInFigures : kNoContents;
     payloads_->setCurrentIndex(request.payloads ? kContentsAsText : inFigures);
-    about_->setCurrentIndex(request.dirs.empty() ? 0 : 1);
+    about_->setCurrentIndex(request.dirs.empty() && !request.ofOpenPartition ? 0 : 1);
     length_->setCurrentIndex(static_cast<int>(request.length));
     paths_->setChecked(request.localPaths);
     ticket_->setText(request.ticket);

@@ -17,6 +17,7 @@
 
 #include "core/report/text/severity_colours.h"
 #include "core/report/ticket/printed_command.h"
+#include "core/report/ticket/printed_scale.h"
 #include "ui/pins/figure_picture.h"
 
 namespace ui {
@@ -303,6 +304,8 @@ private:
             return addChain(block);
         case Kind::Records:
             return addRecords(block);
+        case Kind::Losses:
+            return addLosses(block);
         case Kind::Step:
             return addStep(block);
         case Kind::Paragraph:
@@ -564,7 +567,6 @@ private:
         constexpr qreal kIndent = 35;
         constexpr qreal kDisc = 23;
         constexpr Type kOnColour = boldType(14, 0xFFFFFF);
-        const auto [lead, rest] = core::leadAndRest(block.text);
         const Cells& cells = block.rows.front();
         const std::string& command = cells.at(0);
         const Run loss(cells.at(1).empty() ? "" : "\n" + cells[1],
@@ -578,7 +580,7 @@ private:
         const QRgb colour = endsOutage ? core::kHealthyColours.foreground.light : kPageAccent;
         Row row{.boxes = {TextBox(0, kDisc, {{""}, {block.badge, kOnColour}}, Qt::AlignHCenter),
                           TextBox(kIndent, width_ - kIndent - labelWidth - 6,
-                                  {{lead, boldType(16)}, {rest}, subject, loss}),
+                                  {{block.text, boldType(16)}, {block.caption}, subject, loss}),
                           TextBox(width_ - labelWidth, labelWidth, {{""}, label}, Qt::AlignHCenter)},
                 .before = 12};
         row.backdrop = [colour, labelWidth, hasNumber = !block.badge.empty()](QPainter& painter, const QRectF& area) {
@@ -625,6 +627,35 @@ private:
             width = std::min(width, widest) + left / static_cast<qreal>(widths.size());
         }
         return widths;
+    }
+
+    void addLosses(const ReportBlock& block)
+    {
+        constexpr qreal kSize = 13;
+        const std::vector<qreal> widths = columnWidths(block, boldType(kSize));
+        for (std::size_t number = 0; number < block.rows.size(); ++number) {
+            Row row{.before = number == 0 ? 8.0 : 0.0, .padding = 5, .backdrop = underline(kPageRule)};
+            qreal left = 0;
+            for (std::size_t i = 0; i < widths.size(); left += widths[i++]) {
+                const core::LossColumn column = block.columns[i];
+                const bool isBold = column == core::LossColumn::Partition || column == core::LossColumn::Lost ||
+                                    number + 1 == block.rows.size();
+                Type type = isBold ? boldType(kSize) : plainType(kSize);
+                if (number == 0) {
+                    type = kHeaderType;
+                } else if (column == core::LossColumn::Outcome) {
+                    type.colour = core::isGoodOutcome(block.outcomes[number - 1])
+                                      ? core::kHealthyColours.foreground.light
+                                      : core::coloursOf(core::Severity::Loss).foreground.light;
+                }
+                row.boxes.emplace_back(left, widths[i] - 10, std::vector<Run>{{block.rows[number][i], type}},
+                                       core::holdsCounts(column) ? Qt::AlignRight : Qt::AlignLeft);
+            }
+            place(std::move(row));
+        }
+        if (!block.text.empty()) {
+            place(across({{block.text, kSmallType}}, 5));
+        }
     }
 
     void addTable(const ReportBlock& block)
@@ -687,9 +718,10 @@ ReportPages::ReportPages(std::span<const ReportBlock> blocks, core::ReportLangua
 {
     const std::span<const ReportBlock> front = blocks.first(core::frontSize(blocks));
     pages_ = setToFit(front, context);
-    if (const std::size_t beforeSteps = core::sizeBeforeSteps(front); pages_.size() > 1 && beforeSteps < front.size()) {
-        pages_ = setToFit(front.first(beforeSteps), context);
-        std::ranges::move(setToFit(front.subspan(beforeSteps), context), std::back_inserter(pages_));
+    if (const std::size_t onFirstSheet = core::sizeOfFirstSheet(front);
+        pages_.size() > 1 && onFirstSheet < front.size()) {
+        pages_ = setToFit(front.first(onFirstSheet), context);
+        std::ranges::move(setToFit(front.subspan(onFirstSheet), context), std::back_inserter(pages_));
     }
     std::ranges::move(PageSetter(1).set(blocks.subspan(front.size()), context), std::back_inserter(pages_));
 }

@@ -5,6 +5,8 @@
 #include "core/case/option_words.h"
 #include "core/cluster/cluster_output.h"
 #include "core/cluster/cluster_page.h"
+#include "core/diagnosis/answer/lead.h"
+#include "core/diagnosis/headlines/problem_words.h"
 #include "core/io/path.h"
 #include "core/io/path_status.h"
 #include "core/report/ticket/report_file.h"
@@ -26,10 +28,30 @@ std::string pathOf(const Document& document)
     return logDir ? core::joinPath(*logDir, opened.partitionDir) : encodedName(document.path());
 }
 
+/// Adds the server logs and the settings that the user gave to `paths`, which replace the data paths unless empty.
+std::vector<std::string> withEvidencePaths(std::vector<std::string> paths, const Document& document)
+{
+    const bool keepsDataPaths = paths.empty();
+    for (const QString& given : document.paths()) {
+        if (keepsDataPaths || std::ranges::count(document.glance().dataPaths, encodedName(given)) == 0) {
+            paths.push_back(encodedName(given));
+        }
+    }
+    return paths;
+}
+
 /// What `seglens report` needs for the same partitions. Empty for a part of an archive, which has no path.
 std::vector<std::string> reportedPaths(const Document& document, const ReportRequest& request)
 {
     const Glance& glance = document.glance();
+    const bool coversCase = isInReportedCase(document) && !request.ofOpenPartition;
+    if (coversCase && glance.opened.archive == nullptr) {
+        std::vector<std::string> paths;
+        for (const core::CaseLogDir& logDir : document.wholeCase()->logDirs()) {
+            paths.push_back(logDir.directory->displayPath(""));
+        }
+        return withEvidencePaths(std::move(paths), document);
+    }
     const bool isOneOfCase = document.partition() != nullptr && document.canGoUp();
     if (glance.opened.archive != nullptr && (document.canGoUp() || !request.dirs.empty())) {
         return {};
@@ -47,13 +69,36 @@ std::vector<std::string> reportedPaths(const Document& document, const ReportReq
     for (const std::string& dir : dirs) {
         paths.push_back(glance.opened.directory->displayPath(dir));
     }
-    // The partitions replace the data paths. Server logs and settings stay.
-    for (const QString& given : document.paths()) {
-        if (dirs.empty() || std::ranges::count(glance.dataPaths, encodedName(given)) == 0) {
-            paths.push_back(encodedName(given));
-        }
+    return withEvidencePaths(std::move(paths), document);
+}
+
+/// The titles of the case's problems that also concern other partitions than those of the report.
+std::vector<core::Text> problemsOutsideOf(const Document& document, const ReportRequest& request)
+{
+    std::set<std::string> reported{""}; // a report has the files of its log dir
+    if (const core::PartitionDir* const partition = document.partition()) {
+        reported.insert(core::lastName(partition->dir));
     }
-    return paths;
+    std::ranges::transform(request.dirs, std::inserter(reported, reported.end()), core::lastName);
+
+    std::vector<core::Text> titles;
+    const SharedAssessment whole = document.caseAssessment();
+    if (whole == nullptr || reported.size() == 1) {
+        return titles;
+    }
+    const core::AnswerScope isOutside = [&](std::size_t finding) {
+        return !reported.contains(core::lastName(whole->findings[finding].partition()));
+    };
+    constexpr std::size_t kMostTitles = 8;
+    const std::vector<const core::CaseIncident*> problems = core::leadOf(*whole, isOutside).problems;
+    for (const core::CaseIncident* const each : std::span(problems).first(std::min(problems.size(), kMostTitles))) {
+        titles.push_back(core::incidentAmong(*whole, *each, isOutside).title);
+    }
+    if (problems.size() > kMostTitles) {
+        titles.push_back(core::sentence(TR("%1 more"),
+                                        {core::arg::count(static_cast<std::int64_t>(problems.size() - kMostTitles))}));
+    }
+    return titles;
 }
 
 std::string contentOptions(const ReportRequest& request)
@@ -154,12 +199,21 @@ ReportSource reportSourceOf(Document& document, const ReportRequest& request)
         options.pins.push_back(reportedPin(pin));
         options.pins.back().mayShowContents = request.contentsInFigures;
     }
+    if (isInReportedCase(document) && !request.ofOpenPartition) {
+        return {document.wholeCase(), {}, std::move(options)};
+    }
+    options.problemsOutside = problemsOutsideOf(document, request);
     std::shared_ptr<const core::Case> subject = document.subject();
     if (core::CaseInput input = document.input(); document.partition() != nullptr && input.paths.size() <= 1) {
         input.paths = {pathOf(document)}; // rather than one of its files
         subject = std::make_shared<const core::Case>(subject->showing(std::move(input)));
     }
     return {subject, request.dirs, std::move(options)};
+}
+
+bool isInReportedCase(const Document& document)
+{
+    return document.partition() != nullptr && document.wholeCase() != nullptr && document.caseAssessment() != nullptr;
 }
 
 QString reportCommand(const Document& document, const ReportRequest& request)

@@ -27,7 +27,11 @@ struct ReportRequest {
     std::string backupRoot = {};
     bool localPaths = false;
     bool contentsInFigures = false; // the pinned figures may show keys, values and headers, also without `payloads`
+    bool ofOpenPartition = false;   // rather than of the case that it was chosen from
 };
+
+/// Whether the open partition was chosen from a case, which a report then covers.
+bool isInReportedCase(const Document& document);
 
 /// What is open, as a report sees it.
 struct ReportSource {

@@ -11,7 +11,7 @@
 #include <array>
 #include <functional>
 
-#include "core/diagnosis/incidents/incident.h"
+#include "core/diagnosis/incidents/problem_order.h"
 
 namespace ui {
 
@@ -176,15 +176,16 @@ QIcon icon(const QString& name, Tint tint)
     }));
 }
 
-ProblemMark markOfIncident(const core::Incident& incident)
+ProblemSign signOf(const core::ProblemLabel& label)
 {
-    if (incident.isQuestion) {
-        return ProblemMark::Question;
+    const Look look = lookOf(label.severity);
+    if (label.isQuestion) {
+        return {look, ProblemMark::Question};
     }
-    if (incident.harm.kind == core::ProblemHarm::Blocked) {
-        return ProblemMark::Blocked;
+    if (label.harm == core::ProblemHarm::Blocked) {
+        return {look, ProblemMark::Blocked};
     }
-    return incident.harm.kind == core::ProblemHarm::RiskOfLoss ? ProblemMark::RiskOfLoss : ProblemMark::OfSeverity;
+    return {look, label.harm == core::ProblemHarm::RiskOfLoss ? ProblemMark::RiskOfLoss : ProblemMark::OfSeverity};
 }
 
 QPixmap glyph(Look look, int size, qreal dpr)

@@ -7,7 +7,7 @@
 #include "ui/widgets/tints.h"
 
 namespace core {
-struct Incident;
+struct ProblemLabel;
 }
 
 namespace ui {
@@ -19,12 +19,12 @@ QIcon glyphIcon(Look look);
 
 /// Where the label of a problem names another harm than the severity's letter does, its glyph follows the label.
 enum class ProblemMark : std::uint8_t { OfSeverity, Blocked, RiskOfLoss, Question };
-ProblemMark markOfIncident(const core::Incident& incident);
 QPixmap problemGlyph(Look look, ProblemMark mark, int size, qreal dpr);
 
 struct ProblemSign {
     Look look = Look::Info;
     ProblemMark mark = ProblemMark::OfSeverity;
 };
+ProblemSign signOf(const core::ProblemLabel& label);
 
 } // namespace ui

@@ -26,21 +26,45 @@ public:
         QString title = {};
         QString offsets = {}; // "5,640 – 5,669"
 
+        // Only in a table with a total.
+        QString lost = {};
+        QString atRisk = {};
+        QString written = {};
+        QString unreadBy = {};
+        QString outcome = {};
+        Look outcomeLook = Look::Info;
+        /// The owner puts a check box in the place of a Choice's glyph.
+        enum class Kind : std::uint8_t { Problem, Choice, Fold, Total } kind = Kind::Problem;
+
         bool operator==(const Row&) const = default;
     };
-    enum Column : std::uint8_t { Label, Partition, Title, Offsets, ColumnCount };
+    enum Column : std::uint8_t {
+        Label,
+        Partition,
+        Title,
+        Offsets,
+        Lost,
+        AtRisk,
+        Written,
+        UnreadBy,
+        Outcome,
+        ColumnCount
+    };
 
     explicit ProblemList(QWidget* parent);
 
     /// Other rows leave none current. The owner sets them again after a change of the language.
     void setRows(std::vector<Row> rows);
     const std::vector<Row>& rows() const;
+    /// Whether the last row is a total. The columns then have titles, and the note of the total is its `written`.
+    bool isTable() const;
     /// Replaces "worst first", unless it is empty.
     void setRemark(const QString& remark);
     /// For rows below a heading of the owner's, such as notes.
     void hideHeader();
     /// More rows than this scroll.
     void setMostRows(int count);
+    int rowHeight() const;
 
     /// -1 if there is none.
     int currentRow() const;
@@ -64,6 +88,7 @@ private:
     void showHeader();
     void fitRows();
     void fitColumns();
+    void widenForNote();
 
     Model* model_;
     SectionHeader* header_;
@@ -71,6 +96,7 @@ private:
     RowTable* table_;
     QString remark_;
     int mostRows_ = 5;
+    bool hasHeader_ = true;
 };
 
 } // namespace ui

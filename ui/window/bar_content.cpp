@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "core/diagnosis/answer/lead.h"
 #include "core/diagnosis/follow_up/follow_up_words.h"
 #include "core/diagnosis/headlines/source_question.h"
 #include "core/diagnosis/incidents/problem_order.h"
@@ -62,11 +63,6 @@ std::vector<const core::CaseIncident*> incidentsInView(const Document& document,
     return document.caseMap().incidentsIn(result, document.isLogDir() ? document.scope() : Scope{});
 }
 
-bool isProblemIncident(const core::CaseIncident* incident)
-{
-    return incident->first.kind == core::Incident::Kind::Problem;
-}
-
 /// The worst problem of the open partition on any broker; null if none is known.
 const core::CaseIncident* problemOfAnyReplica(const Document& document)
 {
@@ -79,7 +75,7 @@ const core::CaseIncident* problemOfAnyReplica(const Document& document)
         return core::lastName(whole->findings.at(finding).partition()) == open->name;
     };
     const auto found = std::ranges::find_if(whole->incidents, [&](const core::CaseIncident& incident) {
-        return isProblemIncident(&incident) && std::ranges::any_of(incident.findings, concerns);
+        return incident.isProblem() && std::ranges::any_of(incident.findings, concerns);
     });
     return found != whole->incidents.end() ? &*found : nullptr;
 }
@@ -96,12 +92,19 @@ QString gapAfterCorruption(Document& document)
     return VerdictBar::tr("Offsets %1 to %2 are missing.").arg(formatOffset(gap->from), formatOffset(gap->to - 1));
 }
 
+void leadWith(const core::Headline& headline, BarContent& bar)
+{
+    const ProblemSign sign = signOf(headline.label);
+    bar.label = localized(headline.label.banner);
+    bar.mark = sign.mark;
+    bar.words.look = sign.look;
+    bar.words.headline = localized(headline.text.whole());
+    bar.words.leadSize = localized(headline.text.lead).size();
+}
+
 void leadWith(const core::CaseIncident& problem, BarContent& bar)
 {
-    bar.label = localized(core::labelOf(problem.first).banner);
-    bar.mark = markOfIncident(problem.first);
-    bar.words.headline = localized(problem.title);
-    bar.words.look = lookOf(problem.first.severity);
+    leadWith(core::Headline{core::phraseOf(problem.title), core::labelOf(problem.first)}, bar);
 }
 
 void chooseHeadline(Document& document, const BarPlace& place, BarContent& bar)
@@ -111,7 +114,8 @@ void chooseHeadline(Document& document, const BarPlace& place, BarContent& bar)
         return;
     }
     const std::vector<const core::CaseIncident*> inView = incidentsInView(document, *result);
-    const auto first = std::ranges::find_if(inView, isProblemIncident);
+    const Scope scope = document.isLogDir() ? document.scope() : Scope{};
+    const core::Lead lead = core::leadOf(*result, document.caseMap().findingsIn(*result, scope));
     const bool showsAllReplicas = place.page == u"replicas" && document.partition() != nullptr;
     const core::CaseIncident* const ofAnother = showsAllReplicas ? problemOfAnyReplica(document) : nullptr;
 
@@ -120,8 +124,8 @@ void chooseHeadline(Document& document, const BarPlace& place, BarContent& bar)
     const bool isPartOfMore =
         document.partition() != nullptr && (document.caseMap().brokers.size() > 1 || !document.caseProblems().empty());
 
-    if (first != inView.end()) {
-        leadWith(**first, bar);
+    if (!lead.problems.empty()) {
+        leadWith(lead.headline, bar);
         bar.words.headline =
             paragraphOf({bar.words.headline, showsAllReplicas ? gapAfterCorruption(document) : QString()});
     } else if (ofAnother != nullptr) {
@@ -132,7 +136,11 @@ void chooseHeadline(Document& document, const BarPlace& place, BarContent& bar)
     } else if (bar.words.look == Look::Ok && isAllClearOfCopy(result.get())) {
         bar.words = wordRepairedCopy();
     } else if (bar.words.look == Look::Ok && isPartOfMore) {
+        bar.words.leadSize = allClearOfPart.size() + 1; // with its full stop
         bar.words.headline = withGivenUp(allClearOfPart, bar.words);
+    }
+    if (bar.words.look == Look::Ok && !result->verdict.problem.severity && lead.headline.colour) {
+        bar.words.look = lookOf(*lead.headline.colour);
     }
 }
 
@@ -154,10 +162,14 @@ QString addRepairs(Document& document, BarContent& bar)
         bar.label = VerdictBar::tr("REPAIRED");
         // The user has just seen the plan's one figure for the loss, which the follow-up repeats.
         const QString givenUp = hasJustRepaired && followsRepair ? QString() : bar.words.givenUp;
-        bar.words.headline =
-            paragraphOf({VerdictBar::tr("%1 has no problem now.").arg(document.scopeTitle()), givenUp});
+        const QString lead = VerdictBar::tr("%1 has no problem now.").arg(document.scopeTitle());
+        bar.words.headline = paragraphOf({lead, givenUp});
+        bar.words.leadSize = lead.size();
     }
     if (!total.isEmpty()) {
+        if (bar.words.leadSize == 0) {
+            bar.words.leadSize = closedParagraphOf({bar.words.headline}).size();
+        }
         bar.words.headline = closedParagraphOf({bar.words.headline, total});
     }
     return {};
@@ -202,8 +214,8 @@ QString addStart(const Document& document, BarContent& bar)
     if (permission.brokers.empty()) {
         return predicted;
     }
-    const QStringList sentences = localizedAll(core::permissionSentences(permission));
-    start.details = QStringList(sentences) << start.headline << start.details;
+    const std::vector<core::Text> sentences = core::permissionSentences(permission);
+    start.details = localizedAll(sentences) << start.headline << start.details;
     start.headline = localized(core::permissionHeadline(permission));
 
     if (permission.state() == core::StartState::Safe) {
@@ -220,7 +232,7 @@ QString addStart(const Document& document, BarContent& bar)
     bar.warning = start.headline;
 
     // The reason for the objection is often the headline itself.
-    const QString reason = splitSentence(sentences.front()).second;
+    const QString reason = localized(core::phraseOf(sentences.front()).rest);
     return bar.words.headline.contains(reason) ? QString() : reason;
 }
 
@@ -275,7 +287,7 @@ QString remarkOn(const Document& document, const BarContent& bar)
 
     const SharedAssessment result = document.assessment();
     if (document.isLogDir() && result != nullptr && bar.warning.isEmpty()) {
-        return splitSentence(localized(result->summary)).first; // the Overview has the steps and the caveats
+        return localized(core::phraseOf(result->summary).lead); // the Overview has the steps and the caveats
     }
     const auto problems =
         std::ranges::count(document.verdict().incidents, core::Incident::Kind::Problem, &core::Incident::kind);

@@ -27,17 +27,22 @@ constexpr int kReservedVerdictLines = 3; // so that a long verdict does not move
 constexpr int kUnfoldedVerdictLines = 12;
 constexpr int kWidthForLabel = 1200; // below it, as with large text, the headline needs the room
 
-/// Paints the first sentence in the label's font, and the rest quietly. The label measures all of the text in its
+} // namespace
+
+/// Paints the lead in the label's font, and the rest quietly. The label measures all of the text in its
 /// font, which leaves enough room.
-class VerdictLine : public ElidedLabel {
+class VerdictBar::Line : public ElidedLabel {
 public:
     using ElidedLabel::ElidedLabel;
+
+    /// In characters. 0: all of the text.
+    void setLeadSize(qsizetype size) { leadSize_ = size; }
 
 protected:
     void paintEvent(QPaintEvent* /*event*/) override
     {
         QPainter painter(this);
-        const qsizetype restBegins = text().size() - splitSentence(text()).second.size();
+        const qsizetype restBegins = leadSize_ > 0 ? leadSize_ : text().size();
         const int step = fontMetrics().lineSpacing();
         int baseline = fontMetrics().ascent();
         qsizetype begin = 0;
@@ -57,14 +62,15 @@ protected:
             baseline += step;
         }
     }
-};
 
-} // namespace
+private:
+    qsizetype leadSize_ = 0;
+};
 
 VerdictBar::VerdictBar(QWidget* parent)
     : QWidget(parent)
-    , headline_(new VerdictLine(this))
-    , secondLine_(new VerdictLine(this))
+    , headline_(new Line(this))
+    , secondLine_(new Line(this))
     , glyph_(new QLabel(this))
     , label_(new QLabel(this))
     , unfold_(new LinkButton(this))
@@ -167,10 +173,12 @@ void VerdictBar::refresh()
     label_->setText(content_.label);
     label_->setFont(bold(smallFont()));
     setInk(label_, ink());
+    headline_->setLeadSize(words().leadSize);
     headline_->setText(words().headline);
     headline_->setFont(bold(bodyFont()));
 
     const bool warns = !content_.warning.isEmpty();
+    secondLine_->setLeadSize(content_.warning.size());
     secondLine_->setText(paragraphOf({content_.warning, content_.secondLine}));
     secondLine_->setFont(warns ? bold(bodyFont()) : bodyFont());
     setInk(secondLine_, Tints::current().color(warns ? Tint::Text : Tint::Text2));

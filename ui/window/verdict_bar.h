@@ -14,7 +14,6 @@ class QPushButton;
 
 namespace ui {
 
-class ElidedLabel;
 class LinkButton;
 
 struct BarContent {
@@ -55,6 +54,8 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
+    class Line;
+
     QString primaryText() const;
     /// No problem that holds with either answer comes before the question.
     bool showsOnlyQuestion() const { return content_.asks() && words().look == Look::Info; }
@@ -64,8 +65,8 @@ private:
     void fit();
     void placeTexts(int mostLines);
 
-    ElidedLabel* headline_;
-    ElidedLabel* secondLine_;
+    Line* headline_;
+    Line* secondLine_;
     QLabel* glyph_;
     QLabel* label_;
     LinkButton* unfold_;

@@ -364,9 +364,8 @@ private:
 
     void writeMembers(const core::Assessment& result, bool judged, double seconds)
     {
-        document_.member("verdict", [&](core::JsonWriter& json) {
-            judged ? core::writeVerdict(json, result.verdict) : json.null();
-        });
+        document_.member("verdict",
+                         [&](core::JsonWriter& json) { judged ? core::writeVerdict(json, result) : json.null(); });
         document_.members([&](core::JsonWriter& json) {
             json.member("unsettled", result.coverage.isComplete() && !result.verdict.complete);
             core::writeScanned(json.key("scanned"), result.scanned, seconds);

@@ -127,9 +127,8 @@ const char* adviceToCheck(const core::StartPermission& permission)
 /// Its title, or nothing.
 core::Text worstProblemIn(const core::Assessment& assessment)
 {
-    const auto worst = std::ranges::find_if(assessment.incidents, [](const core::CaseIncident& each) {
-        return each.first.kind == core::Incident::Kind::Problem;
-    });
+    const auto worst =
+        std::ranges::find_if(assessment.incidents, [](const core::CaseIncident& each) { return each.isProblem(); });
     return worst != assessment.incidents.end() ? worst->title : core::Text{};
 }
 

@@ -140,8 +140,9 @@ void runReport(Session& session)
     }
     const Wording say = session.wording(core::readable);
     session.document().member("file", [&](core::JsonWriter& json) { json.value(core::escapeName(file)); });
-    const core::FrontPage page = core::frontPageOf(report.value(), say);
-    session.document().line(say(core::sentencesAsOneText({page.headline, page.loss})), core::Tone::Strong);
+    const core::ReportAnswer answer = core::answerOfReport(report.value(), say);
+    session.document().line(say(core::sentencesAsOneText({answer.headline.text.whole(), answer.story.loss})),
+                            core::Tone::Strong);
     session.print(TR("Written: %1"), {core::arg::path(file)});
 }
 

@@ -494,6 +494,7 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
                   "consumer.OffsetOutOfRangeException: Fetch position *offset={offset}",
                   "consumer.OffsetOutOfRangeException", "errors.OffsetOutOfRange: ", "code=_AUTO_OFFSET_RESET"},
      .versions = "0.9+",
+     .findings = {.ids = "group-offset-beyond-end group-offset-below-start"},
      .title = TR("A consumer stops, because its offset is not in the log"),
      .meaning = TR("Retention deleted that offset before it was read, or the topic was recreated or "
                    "truncated. The consumer is configured to fail in this case."),
@@ -514,6 +515,7 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
                   "OFFSET_OUT_OF_RANGE", "requested offset is outside the range",
                   "requested offset is not within the range"},
      .versions = "0.8+",
+     .findings = {.ids = "group-offset-beyond-end group-offset-below-start"},
      .title = TR("A consumer or follower asked for an offset that is not in the log"),
      .meaning = TR("Retention deleted the requested offset, or the topic was truncated or recreated. A consumer then "
                    "resets its position according to auto.offset.reset, so it skips records or reads them again."),
@@ -526,6 +528,7 @@ CORE_TABLE LogMessage kSegmentMessages[] = {
                   "Detected truncated partitions: *fetchOffset={offset}", "Truncation detected for partition {dir}",
                   "LogTruncationException"},
      .versions = "2.3+",
+     .findings = {.ids = "group-offset-beyond-end"},
      .title = TR("A consumer has read records that the leader no longer has"),
      .meaning = TR("The leader was elected uncleanly or lost the end of its log, or the topic was recreated."),
      .fix = kFixCompare,

@@ -42,7 +42,9 @@ public:
     void addLost(std::vector<AffectedEntry> entries)
     {
         for (AffectedEntry& entry : entries) {
-            entry.bound = entry.state == RecordState::Unproven ? CountBound::UpTo : bound_;
+            if (entry.state == RecordState::Unproven || bound_ == CountBound::UpTo) {
+                entry.bound = CountBound::UpTo;
+            }
             const bool isProven = entry.state < RecordState::Unproven;
             listed_.isLossFinal = listed_.isLossFinal || (isProven && entry.after == StateAfter::NeedsBackup);
             add(std::move(entry));

@@ -177,6 +177,7 @@ private:
             const std::optional<OffsetSpan> read = missingOffsetsOf(*finding);
             if (isAmong(finding->id, kGroupBeyondEnd) && read) {
                 missing_ = countedByOffsets(missing_.offsets | OffsetSet({*read}));
+                missing_.bound = CountBound::AtLeast; // the log can have been longer than any group had read
             }
         }
     }

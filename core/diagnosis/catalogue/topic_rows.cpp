@@ -82,8 +82,12 @@ CORE_TABLE CheckRow kTopicRows[] = {
            .message = {TR("Group {group} has reached offset {committedOffset}, but {dir} ends at "
                           "{logEnd}. Offsets {firstMissing} to {lastMissing} were truncated after the "
                           "group had read them.")},
-           .consequence = {TR_N("{dir} has lost %n records, and group {group} can skip new ones."),
-                           "{dir} has lost %n record, and group {group} can skip new ones."}},
+           .consequence = {TR_N("{dir} has lost at least %n records, and group {group} can skip new ones."),
+                           "{dir} has lost at least %n record, and group {group} can skip new ones."}},
+          // The log has grown past the committed offset since.
+          {.variant = "rewritten",
+           .message = {TR("Log recovery truncated {dir} to offset {firstMissing} after group {group} had committed "
+                          "offset {committedOffset}. New records have those offsets now, and the group skips them.")}},
           // Another replica may be ahead, or the files may have been copied from a running broker.
           {.variant = "may-lag",
            .message = {TR(

@@ -13,6 +13,7 @@
 #include <filesystem>
 
 #include "core/base/escape.h"
+#include "core/base/paragraph.h"
 #include "core/case/case_evidence.h"
 #include "core/case/work_counts.h"
 #include "core/diagnosis/adoption/adoption_check.h"
@@ -93,12 +94,12 @@ bool isAboutFile(const CaseView& view, const Finding& finding)
            (finding.file == view.file || (base && finding.segment == base));
 }
 
-const char* summaryPattern(bool hasReadAll, std::uint64_t bytes)
+const char* amountReadPattern(bool hasReadAll, std::uint64_t bytes)
 {
     if (bytes == 0) {
-        return hasReadAll ? TR("%1, %2, %3. No records to read.") : TR("%1, %2, %3. No records were read.");
+        return hasReadAll ? TR("No records to read.") : TR("No records were read.");
     }
-    return hasReadAll ? TR("%1, %2, %3. Read all %4.") : TR("%1, %2, %3. Read %4.");
+    return hasReadAll ? TR("Read all %1.") : TR("Read %1.");
 }
 
 /// The answer's first line: the brokers, their Kafka versions, the number of partitions, and how much was read.
@@ -121,9 +122,9 @@ Text summaryOf(const Case& subject, const Assessment& assessment)
                                 : Text{{TR_N("%n partitions"), "%n partition"}, {}, count};
 
     const bool hasReadAll = assessment.coverage.isComplete() && std::ranges::none_of(assessment.findings, saysNotSent);
-    return sentence(
-        summaryPattern(hasReadAll, assessment.scanned.bytes),
-        {brokersPhrase(subject, assessment.sources), version, partitions, arg::fileSize(assessment.scanned.bytes)});
+    return followedBy(
+        sentence(TR("%1, %2, %3."), {brokersPhrase(subject, assessment.sources), version, partitions}),
+        sentence(amountReadPattern(hasReadAll, assessment.scanned.bytes), {arg::fileSize(assessment.scanned.bytes)}));
 }
 
 class Assessor {

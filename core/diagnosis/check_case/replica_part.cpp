@@ -4,6 +4,7 @@
 #include <map>
 
 #include "core/diagnosis/check_case/assess.h"
+#include "core/diagnosis/headlines/problem_words.h"
 #include "core/diagnosis/headlines/sound_partitions.h"
 #include "core/diagnosis/headlines/source_question.h"
 #include "core/diagnosis/offsets/affected_records.h"
@@ -28,15 +29,17 @@ std::vector<std::size_t> renumbered(const std::vector<std::size_t>& numbers, con
     return left;
 }
 
-/// An incident keeps its title and severity, even if its cause lies on another broker.
+/// An incident keeps its title and severity, even if its cause lies on another broker. Its repeats elsewhere go.
 Renumbering keepIncidents(Assessment& part, const Assessment& whole, const Renumbering& findings)
 {
     Renumbering kept;
-    for (const CaseIncident& incident : whole.incidents) {
-        std::vector<std::size_t> own = renumbered(incident.findings, findings);
-        if (own.empty()) {
+    const auto isKept = [&findings](std::size_t number) { return findings.contains(number); };
+    for (const CaseIncident& everywhere : whole.incidents) {
+        if (std::ranges::none_of(everywhere.findings, isKept)) {
             continue;
         }
+        const CaseIncident incident = incidentAmong(whole, everywhere, isKept);
+        std::vector<std::size_t> own = renumbered(incident.findings, findings);
         CaseIncident& copy = part.incidents.emplace_back(incident);
         copy.index = kept[incident.index] = part.incidents.size() - 1;
         // The cause and the fix may be findings about another replica. The first finding that is kept stands in.

@@ -126,21 +126,13 @@ private:
         const std::int64_t deleted = std::max(missing_.count(), isHeld ? 0 : incident_.first.harm.records);
         const bool isCounted = areAllHeldFilesCounted();
         if (isCounted && isHeld && lost_.count() > deleted) { // only the files beside the segments tell their offsets
-            return {{{TR_N("Do not stop the broker: up to %n deleted records can probably be rescued."),
-                      "Do not stop the broker: up to %n deleted record can probably be rescued."},
-                     {},
-                     lost_.count()},
-                    {title, discardSentence(discarded_)}};
+            return {rescueSentence(RecordCount(lost_.count(), CountBound::UpTo)), {title, discardSentence(discarded_)}};
         }
         if (deleted == 0 || !isCounted) {
             return {sentence(TR("Do not stop the broker: deleted records can probably be rescued.")),
                     {title, discardSentence(discarded_)}};
         }
-        return {{{TR_N("Do not stop the broker: %n deleted records can probably be rescued."),
-                  "Do not stop the broker: %n deleted record can probably be rescued."},
-                 {},
-                 deleted},
-                {title, discardSentence(discarded_)}};
+        return {rescueSentence(RecordCount(deleted)), {title, discardSentence(discarded_)}};
     }
 
     /// The catalogue's title names the move, and says whether the records of one partition were acknowledged.
@@ -305,27 +297,25 @@ void wordProblem(CaseIncident& incident, const Assessment& assessment, const Aff
 }
 
 /// Each is told once, right after the proof. A power failure can hit thousands of partitions.
-void tellDestroyedEnds(Assessment& assessment)
+void tellDestroyedEnds(CaseIncident& incident, const Assessment& assessment, std::set<const AffectedPartition*>& told)
 {
     constexpr std::size_t kMostOfIncident = 3;
-    std::set<const AffectedPartition*> told;
-    for (CaseIncident& incident : assessment.incidents) {
-        std::vector<Text> sentences;
-        for (const std::size_t i : incident.findings) {
-            const Finding& finding = assessment.findings[i];
-            const AffectedPartition* const own = assessment.verdict.affected().find(lastName(finding.dir));
-            if (own != nullptr && own->openEnd && canShowDestroyedEnd(finding) && told.insert(own).second) {
-                sentences.push_back(destroyedEndSentence(*own));
-            }
+    std::vector<Text> sentences;
+    for (const std::size_t i : incident.findings) {
+        const Finding& finding = assessment.findings[i];
+        const AffectedPartition* const own = assessment.verdict.affected().find(lastName(finding.dir));
+        if (own != nullptr && own->openEnd && canShowDestroyedEnd(finding) && told.insert(own).second) {
+            sentences.push_back(destroyedEndSentence(*own));
         }
-        std::erase(sentences, Text());
-        if (sentences.size() > kMostOfIncident) {
-            sentences.resize(kMostOfIncident - 1);
-            sentences.push_back(sentence(TR("More replicas are affected in the same way.")));
-        }
-        const auto afterProof = incident.why.begin() + (incident.why.empty() ? 0 : 1);
-        incident.why.insert(afterProof, sentences.begin(), sentences.end());
     }
+    std::erase(sentences, Text());
+    if (sentences.size() > kMostOfIncident) {
+        sentences.resize(kMostOfIncident - 1);
+        sentences.push_back(sentence(TR("More replicas are affected in the same way.")));
+    }
+
+    const auto afterProof = incident.why.begin() + (incident.why.empty() ? 0 : 1);
+    incident.why.insert(afterProof, sentences.begin(), sentences.end());
 }
 
 /// The titles are about Kafka's own consumer. The difference to other clients is told once.
@@ -381,7 +371,49 @@ void describeIncidents(Assessment& assessment)
 
     countUnreadableRecords(assessment);
     warnOfUncheckedCrcs(assessment);
-    tellDestroyedEnds(assessment);
+    std::set<const AffectedPartition*> told;
+    for (CaseIncident& incident : assessment.incidents) {
+        tellDestroyedEnds(incident, assessment, told);
+    }
+}
+
+CaseIncident incidentAmong(const Assessment& assessment, const CaseIncident& incident,
+                           const std::function<bool(std::size_t)>& isKept)
+{
+    // The question about a copy is one for all places.
+    if (incident.repeats.empty() || !incident.isProblem() || incident.asksForSource()) {
+        return incident;
+    }
+    std::set<std::size_t> causes(incident.repeats.begin(), incident.repeats.end());
+    causes.insert(incident.first.cause);
+    Repeats kept;
+    std::set<std::string> partitions;
+    for (const Incident& each : assessment.verdict.incidents) {
+        if (causes.contains(each.cause) && (isKept(each.cause) || std::ranges::any_of(each.related, isKept))) {
+            kept.push_back(&each);
+            partitions.insert(lastName(assessment.findings[each.cause].partition()));
+        }
+    }
+    if (kept.empty() || kept.size() == causes.size()) {
+        return incident;
+    }
+
+    CaseIncident narrowed = incidentOfRepeats(kept, assessment);
+    narrowed.index = incident.index;
+    narrowed.steps = incident.steps;
+    wordProblem(narrowed, assessment, lossOfEachIncident(assessment)[incident.index].ofPartitions(partitions));
+    std::set<const AffectedPartition*> told;
+    tellDestroyedEnds(narrowed, assessment, told);
+    return narrowed;
+}
+
+Text rescueSentence(const RecordCount& deleted)
+{
+    constexpr Sentence kExact{TR_N("Do not stop the broker: %n deleted records can probably be rescued."),
+                              "Do not stop the broker: %n deleted record can probably be rescued."};
+    constexpr Sentence kAtMost{TR_N("Do not stop the broker: up to %n deleted records can probably be rescued."),
+                               "Do not stop the broker: up to %n deleted record can probably be rescued."};
+    return {deleted.isUpperBound() ? kAtMost : kExact, {}, deleted.count()};
 }
 
 } // namespace core

@@ -97,6 +97,7 @@ struct CaseIncident {
     /// Set if it stands for all that is wrong only if the broker crashed (source_question.h): the title in that case.
     Text ifCrashed = {};
 
+    bool isProblem() const { return first.kind == Incident::Kind::Problem; }
     bool asksForSource() const { return !ifCrashed.empty(); }
 };
 

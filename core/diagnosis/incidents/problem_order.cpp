@@ -57,11 +57,6 @@ ProblemRank problemRankOf(const Incident& incident, std::span<const Finding> fin
             .isOfRootFile = isOfProblem && cause.dir.empty()};
 }
 
-ProblemLabel labelSaying(const char* banner, const char* badge)
-{
-    return {sentence(banner), sentence(badge)};
-}
-
 } // namespace
 
 bool comesBefore(const Incident& one, const Incident& other, std::span<const Finding> findings)
@@ -84,8 +79,17 @@ void addHarmOfRepeat(Incident& first, const WeighedHarm& ofRepeat)
     first.harm.records += std::min(ofRepeat.records, INT64_MAX - first.harm.records);
 }
 
+ProblemLabel labelOfLostRecords()
+{
+    return labelOf({.severity = Severity::Loss, .harm = {ProblemHarm::Lost}});
+}
+
 ProblemLabel labelOf(const Incident& incident)
 {
+    const auto labelSaying = [&incident](const char* banner, const char* badge) {
+        return ProblemLabel{sentence(banner), sentence(badge), incident.severity, incident.harm.kind,
+                            incident.isQuestion};
+    };
     if (incident.kind != Incident::Kind::Problem) {
         return labelSaying(TR("NOTE"), TR("Information"));
     }

@@ -17,7 +17,14 @@ void addHarmOfRepeat(Incident& first, const WeighedHarm& ofRepeat);
 struct ProblemLabel {
     Text banner; // "DATA LOSS"
     Text badge;  // "Data loss"
+
+    // For its colour and its mark.
+    Severity severity = Severity::Info;
+    ProblemHarm harm = ProblemHarm::Other;
+    bool isQuestion = false;
 };
 ProblemLabel labelOf(const Incident& incident);
+/// For records that are lost although no finding is that severe, as above the high watermark.
+ProblemLabel labelOfLostRecords();
 
 } // namespace core

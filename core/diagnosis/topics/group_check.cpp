@@ -41,6 +41,29 @@ std::optional<Offset> startOfLaterLeader(const TopicContext& topic, const GroupO
     return later != epochs->entries.end() ? std::optional(later->startOffset) : std::nullopt;
 }
 
+/// Where log recovery truncated the only replica below the committed offset, if new records have followed since the
+/// commit. The group has never seen those, also once the log has grown past its offset.
+std::optional<Offset> truncatedSinceCommit(const TopicContext& topic, const GroupOffset& at)
+{
+    const std::optional<Offset> cut = topic.loggedCut;
+    if (!cut || !topic.end || topic.replicaCount() != 1 || isOfEarlierTopic(topic, at)) {
+        return std::nullopt;
+    }
+    const bool isBelowCommit = topic.start <= *cut && *cut < std::min(at.reached(), *topic.end);
+    return isBelowCommit && timestampAt(topic.partition, *cut, topic.run) > at.time ? cut : std::nullopt;
+}
+
+/// From where the log has other records than those that the group has read.
+std::optional<Offset> rewrittenFrom(const TopicContext& topic, const GroupOffset& at)
+{
+    const std::optional<Offset> laterLeader = startOfLaterLeader(topic, at);
+    const std::optional<Offset> cut = truncatedSinceCommit(topic, at);
+    if (laterLeader && cut) {
+        return std::min(*laterLeader, *cut);
+    }
+    return laterLeader ? laterLeader : cut;
+}
+
 /// Makes the finding a loss if the group has read records that the log no longer has. `hasReadThem`: neither a lagging
 /// replica nor an administrator can explain its offset.
 void countLostRecords(FindingDraft& finding, const TopicContext& topic, const GroupOffset& at, bool hasReadThem)
@@ -48,15 +71,18 @@ void countLostRecords(FindingDraft& finding, const TopicContext& topic, const Gr
     // The comparison of the replicas says what a replicated partition has lost, and an accepted loss is no news.
     const bool isReplicated = topic.replicaCount() > 1;
     const bool wasAccepted = !topic.check.gapCauses().givenUp.offsets.from(*topic.end).empty();
-    const std::optional<Offset> laterLeader = startOfLaterLeader(topic, at);
-    if (isReplicated || wasAccepted || !(hasReadThem || laterLeader || topic.loggedCut == topic.end)) {
+    const std::optional<Offset> rewritten = rewrittenFrom(topic, at);
+    if (isReplicated || wasAccepted || !(hasReadThem || rewritten || topic.loggedCut == topic.end)) {
         return;
     }
 
-    const Offset first = laterLeader.value_or(*topic.end);
+    const Offset first = rewritten.value_or(*topic.end);
     finding.severity = Severity::Loss;
     finding.fact("firstMissing", first).fact("lastMissing", at.reached() + -1).plural(at.reached() - first);
     finding.variant("lost");
+    if (at.reached() <= *topic.end) {
+        finding.variant("rewritten");
+    }
 }
 
 /// Gives the finding the reset to the first record that was written after the loss. The log end serves only while
@@ -65,14 +91,14 @@ void addResetAfterLoss(FindingDraft& finding, const TopicContext& topic, const G
 {
     const std::optional<TimestampMs> last = topic.lastRecordTime();
     const bool mayHaveNewRecords = last && *last > at.time;
-    const std::optional<Offset> laterLeader = startOfLaterLeader(topic, at);
+    const std::optional<Offset> rewritten = rewrittenFrom(topic, at);
     const bool isLossFinal = finding.severity == Severity::Loss || isFinalCopy(topic);
-    if (finding.severity == Severity::Info || !isLossFinal || (mayHaveNewRecords && !laterLeader)) {
+    if (finding.severity == Severity::Info || !isLossFinal || (mayHaveNewRecords && !rewritten)) {
         return;
     }
 
     // A share group can still owe the delivery of earlier records.
-    const Offset target = std::min(at.offset, laterLeader.value_or(*topic.end));
+    const Offset target = std::min(at.offset, rewritten.value_or(*topic.end));
     finding.phrase("command", commandFact(topic.resetCommand(group, "--to-offset " + std::to_string(target.value))));
 }
 
@@ -343,7 +369,10 @@ void checkGroupOffsets(const TopicContext& topic)
         const bool isBeyondEnd =
             topic.end && at->reached() > std::max(*topic.end, highWatermark) && !hasGrownTo(topic, at->reached());
         const bool isShareGroup = group->type == "share"; // the broker moves it to the log start itself
-        if (isBeyondEnd) {
+        const bool standsInNewRecords = !isShareGroup && topic.end && at->reached() <= *topic.end &&
+                                        truncatedSinceCommit(topic, *at) &&
+                                        topic.check.gapCauses().givenUp.offsets.from(*topic.end).empty();
+        if (isBeyondEnd || standsInNewRecords) {
             findings.add(*group,
                          isShareGroup ? shareGroupBeyondEnd(topic, *group, *at) : beyondEnd(topic, *group, *at));
         } else if (!isShareGroup && at->offset < topic.start && !isOfEarlierTopic(topic, *at)) {

@@ -19,6 +19,8 @@
 #include "core/base/escape.h"
 #include "core/base/paragraph.h"
 #include "core/base/whole_name.h"
+#include "core/diagnosis/answer/answer.h"
+#include "core/diagnosis/answer/loss_cells.h"
 #include "core/diagnosis/answer_types/listed_steps.h"
 #include "core/diagnosis/answer_types/loss_words.h"
 #include "core/diagnosis/catalogue/finding_draft.h"
@@ -34,12 +36,12 @@
 #include "core/diagnosis/log_answers/recent_deletions.h"
 #include "core/diagnosis/offsets/account_text.h"
 #include "core/diagnosis/offsets/affected_names.h"
-#include "core/diagnosis/permission/permission_words.h"
 #include "core/diagnosis/replicas/replica_findings.h"
 #include "core/diagnosis/replicas/replica_phrases.h"
 #include "core/remedy/steps/case_fixes.h"
 #include "core/report/command_output/check_text.h"
 #include "core/report/command_output/log_answer_rows.h"
+#include "core/report/command_output/loss_lines.h"
 #include "core/report/text/readable.h"
 
 namespace core {
@@ -52,6 +54,8 @@ constexpr std::size_t kScreenLines = 40;
 /// With a heading and two lines of the first step, they fill a terminal of 24 rows.
 constexpr std::size_t kLinesBeforeSteps = 20;
 constexpr std::size_t kMostBareTitles = 5; // and more, if they cost records
+constexpr std::size_t kFewestTableRows = 2;
+constexpr std::size_t kFewPartitions = 6; // their table is never folded
 constexpr std::size_t kMostNotes = 3;
 constexpr std::size_t kMostPlaceRows = 8;
 constexpr std::size_t kMostPlaceNames = 40;
@@ -166,13 +170,15 @@ public:
         : assessment_(assessment)
         , verdict_(assessment.verdict)
         , layout_(layout)
+        , answer_(answerOf(assessment, {.reader = AnswerReader::Terminal}))
         , answers_(printedAnswers(assessment))
         , question_(assessment.question.get())
-        , steps_(stepsBeforeAnswer(assessment))
         , listing_(listingOf(steps_))
     {
         for (const CaseIncident& incident : assessment.incidents) {
-            (incident.first.kind == Incident::Kind::Problem ? problems_ : notes_).push_back(&incident);
+            if (!incident.isProblem()) {
+                notes_.push_back(&incident);
+            }
         }
     }
 
@@ -222,7 +228,9 @@ private:
     {
         const Incident& first = incident.first;
         const bool saysInferred = incident.inferred && !first.isQuestion;
-        return {say(incident.title), first.isQuestion ? Tone::Warning : toneOf(first.severity),
+        const bool isHeadline = &incident == problems_.front() && !answer_.headline.isTotal;
+        return {say(isHeadline ? answer_.headline.text.whole() : incident.title),
+                first.isQuestion ? Tone::Warning : toneOf(first.severity),
                 say(saysInferred ? TR("%1 (inferred)") : "%1", {arg::text(labelOf(first).banner)}) + "  ", 2};
     }
 
@@ -230,7 +238,7 @@ private:
     Paragraph stepParagraph(const Step& step, const std::string& number, bool namesPartition) const
     {
         std::string text = step.loses.empty() ? say(step.text) : joinedSentences({step.text, lossSentence(step.loses)});
-        if (step.endsOutage && assessment_.stepsAreForOrigin) {
+        if (step.endsOutage && answer_.stepsAreForOrigin) {
             text = joinedSentences({sentence("%1", {arg::words(text)}), sentence(TR("This ends the outage."))});
         }
         if (!step.command.empty() && step.loses.empty() && step.note.empty()) {
@@ -464,7 +472,7 @@ private:
     void addRequests(Paragraphs& out) const
     {
         // A request asks for files that the broker has and the answer needs, but that were left out of the copy.
-        for (const Step& request : assessment_.requests) {
+        for (const Step& request : answer_.requests) {
             const auto hasIt = [&request](const LogAnswer& each) {
                 return each.request && each.request->command == request.command;
             };
@@ -577,7 +585,7 @@ private:
         Paragraphs out = whatWasRead();
         out.insert(out.end(), {{}, {scopedTitle(), Tone::Strong}});
         out.push_back(indentedParagraph(joinedSentences(verdict_.notChecked), Tone::Warning));
-        if (assessment_.requests.empty()) {
+        if (answer_.requests.empty()) {
             out.push_back(indentedParagraph(say(verdict_.action.explanation), Tone::Plain));
             out.back().wraps = !out.back().text.ends_with("seglens-collect"); // half of that command would run too
         }
@@ -769,7 +777,7 @@ private:
         return first ? say(TR("offset %1"), {arg::offset(first->number)}) : "";
     }
 
-    /// The other partitions of an incident, or its other entries of the log directory.
+    /// The other partitions of an incident that are not in the table, or its other entries of the log directory.
     struct OtherPlaces {
         struct Row {
             std::string path;
@@ -792,6 +800,11 @@ private:
         };
         places.arePartitions = !causeOf(incident).partition().empty();
         std::set<std::string> seen{nameOf(causeOf(incident)), ""};
+        for (const LossRow& row : answer_.table.isShown() ? answer_.table.rows : std::span<const LossRow>()) {
+            if (row.hasRecords() && row.incident == incident.index) {
+                seen.insert(row.partition);
+            }
+        }
         for (const std::size_t i : incident.repeats) {
             const Finding& cause = assessment_.findings[i];
             const std::string name = nameOf(cause);
@@ -856,7 +869,7 @@ private:
     /// An objection stands above the steps, because it is about the files as they are before them.
     void addPermission(Paragraphs& out) const
     {
-        if (const std::vector<Text> sentences = shownPermission(assessment_); !sentences.empty()) {
+        if (const std::vector<Text>& sentences = answer_.permission; !sentences.empty()) {
             const bool isHeld = assessment_.startPermission.state() == StartState::Unsafe;
             out.push_back({joinedSentences(sentences), isHeld ? Tone::Warning : Tone::Plain});
         }
@@ -866,11 +879,11 @@ private:
     Text aboutCommands() const
     {
         const bool printsCommand = !std::ranges::all_of(steps_, [](const Step& step) { return step.command.empty(); });
-        if (assessment_.onlyCopyNote.empty() || !printsCommand) {
+        if (answer_.onlyCopyNote.empty() || !printsCommand) {
             return listing_.setUp;
         }
         const Text onHost = sentence(TR("For the commands on the broker's host, run seglens report."));
-        return followedBy(followedBy(assessment_.onlyCopyNote, onHost), listing_.setUp);
+        return followedBy(followedBy(answer_.onlyCopyNote, onHost), listing_.setUp);
     }
 
     /// Only the details of incidents give way on a small screen. The steps are all listed, with the same numbers.
@@ -896,7 +909,7 @@ private:
             addStep(out, listed);
         }
 
-        if (const Text safeStart = permissionBelowSteps(assessment_); !safeStart.empty()) {
+        if (const Text& safeStart = answer_.safeStart; !safeStart.empty()) {
             out.insert(out.end(), {{}, {say(safeStart)}});
         }
         if (!steps_.empty()) {
@@ -938,7 +951,7 @@ private:
         }
 
         const bool repairsOnlyCopy =
-            !assessment_.onlyCopyNote.empty() && std::ranges::count(steps_, StepSpec::Repair, &Step::kind) > 0;
+            !answer_.onlyCopyNote.empty() && std::ranges::count(steps_, StepSpec::Repair, &Step::kind) > 0;
         if (repairsOnlyCopy && step.startsBroker) {
             const char* const warning =
                 TR("A repair of this copy does not count. Before any start, do the same on the broker's own files.");
@@ -1069,17 +1082,65 @@ private:
         return layout_.columns > 0 && !steps_.empty() && heightOf(top) > kLinesBeforeSteps;
     }
 
+    void addTable(Paragraphs& out, std::size_t mostRows) const
+    {
+        if (!answer_.table.isShown() || mostRows == 0) {
+            return;
+        }
+        constexpr std::size_t kIndent = 2;
+        const std::size_t width = layout_.columns > kIndent ? layout_.columns - kIndent : 0;
+        for (std::string& line : lossLines(answer_.table, mostRows, width, layout_.say)) {
+            out.push_back({.text = std::move(line), .lead = std::string(kIndent, ' '), .wraps = false});
+        }
+        if (const Text exportable = exportableSentence(answer_.table.total); !exportable.empty()) {
+            out.push_back(indentedParagraph(say(exportable), Tone::Plain));
+        }
+    }
+
+    bool fitsOnScreen(const Paragraphs& screen) const
+    {
+        const auto steps = std::ranges::find(screen, say(listing_.title()), &Paragraph::text);
+        const bool showsFirstStep =
+            layout_.columns == 0 || heightOf(Paragraphs(screen.begin(), steps)) <= kLinesBeforeSteps;
+        return showsFirstStep && heightOf(screen) <= kScreenLines;
+    }
+
+    /// A long table gives up rows, and at last its place, if the answer then fits. With --limit, it has that many.
     Paragraphs withProblems() const
     {
-        Paragraphs out = whatWasRead();
+        if (layout_.limit || answer_.table.partitions <= kFewPartitions) {
+            return withProblemsAndTable(std::max<std::uint64_t>(layout_.limit.value_or(0), kMostLossRows));
+        }
+        for (const std::size_t rows : {kMostLossRows, kFewPartitions, kFewestTableRows, std::size_t{0}}) {
+            if (Paragraphs screen = withProblemsAndTable(rows); fitsOnScreen(screen)) {
+                return screen;
+            }
+        }
+        return withProblemsAndTable(kFewestTableRows);
+    }
 
-        // Without --limit, incidents are added for as long as they fit. The first one is always shown.
+    Paragraphs withProblemsAndTable(std::size_t tableRows) const
+    {
+        Paragraphs out = whatWasRead();
+        const Headline& headline = answer_.headline;
+        if (headline.isTotal) {
+            out.push_back({});
+            out.push_back(
+                {say(headline.text.whole()), toneOf(headline.label.severity), say(headline.label.banner) + "  ", 2});
+            addTable(out, tableRows);
+        }
+
+        // Without --limit, incidents are added for as long as they fit. The first one is always shown,
+        // unless the total stands in its place.
         const bool mayFold = !layout_.limit;
         std::size_t listed = 0;
         for (; listed < std::min<std::uint64_t>(problems_.size(), layout_.limit.value_or(UINT64_MAX)); ++listed) {
             const std::size_t before = out.size();
             addIncident(out, *problems_[listed]);
 
+            if (listed == 0 && !headline.isTotal) {
+                addTable(out, tableRows);
+            }
             const std::size_t beforePlaces = out.size();
             const OtherPlaces places = otherPlacesOf(*problems_[listed]);
             addOtherPlaces(out, places);
@@ -1088,7 +1149,7 @@ private:
                 out.push_back(alsoInParagraph(places, places.names, kFewPlaceNames));
             }
 
-            if (mayFold && listed > 0 &&
+            if (mayFold && (listed > 0 || headline.isTotal) &&
                 (hidesFirstStep(out, listed + 1) || heightOf(completed(out, listed + 1)) > kScreenLines)) {
                 out.resize(before);
                 break;
@@ -1105,11 +1166,12 @@ private:
     const Assessment& assessment_;
     const Verdict& verdict_;
     const AnswerLayout& layout_;
+    const Answer answer_;
     std::vector<LogAnswer> answers_; // to the lines of the server logs
     const SourceQuestion* question_; // null if nothing is asked
-    std::vector<Step> steps_;
+    const std::vector<Step>& steps_ = answer_.steps;
     StepListing listing_; // of those
-    std::vector<const CaseIncident*> problems_;
+    const std::vector<const CaseIncident*>& problems_ = answer_.problems;
     std::vector<const CaseIncident*> notes_;
 };
 

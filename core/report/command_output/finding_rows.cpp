@@ -7,9 +7,11 @@
 #include "core/base/escape.h"
 #include "core/base/stray_text.h"
 #include "core/broker/fetch/fetch_effect.h"
+#include "core/diagnosis/answer/lead.h"
 #include "core/diagnosis/log_answers/recent_deletions.h"
 #include "core/diagnosis/offsets/affected_json.h"
 #include "core/diagnosis/offsets/loss_figures.h"
+#include "core/report/command_output/loss_lines.h"
 
 namespace core {
 
@@ -218,8 +220,10 @@ void writeLoss(JsonWriter& json, const AffectedRecords& affected)
     json.endArray();
 }
 
-void writeVerdict(JsonWriter& json, const Verdict& verdict)
+void writeVerdict(JsonWriter& json, const Assessment& assessment)
 {
+    const Lead lead = leadOf(assessment);
+    const Verdict& verdict = assessment.verdict;
     const Problem& problem = verdict.problem;
     const NextStartup& startup = verdict.startup;
     json.beginObject();
@@ -227,7 +231,7 @@ void writeVerdict(JsonWriter& json, const Verdict& verdict)
     json.member("harm", problem.severity && !verdict.incidents.empty()
                             ? std::optional(harmName(verdict.incidents.front().harm.kind))
                             : std::nullopt);
-    json.member("sentence", english(sentenceOf(problem)));
+    json.member("sentence", english(lead.headline.text.whole()));
     json.member("worstFinding", problem.severity ? std::optional(problem.worstId) : std::nullopt);
     json.key("start").beginObject();
     json.member("outcome", outcomeName(startup.outcome));
@@ -245,6 +249,7 @@ void writeVerdict(JsonWriter& json, const Verdict& verdict)
     json.endObject();
     if (!verdict.affected().partitions.empty()) {
         json.key("affected").raw(affectedToJson(verdict.affected()));
+        writeLossTable(json.key("table"), lead.table);
     }
     json.key("readers").beginObject();
     json.member("findings", startup.misleading);

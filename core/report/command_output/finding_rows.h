@@ -18,7 +18,7 @@ struct FindingOrigin {
 };
 
 void writeFinding(JsonWriter& json, const FindingOrigin& origin, const Finding& finding, const CaseFixes& fixes);
-void writeVerdict(JsonWriter& json, const Verdict& verdict);
+void writeVerdict(JsonWriter& json, const Assessment& assessment);
 /// The members `missing`, `suspected`, `givenUp`, `discarded` and `partitions`.
 void writeLoss(JsonWriter& json, const AffectedRecords& affected);
 /// The members `title`, `certainty` and `steps`.

@@ -221,6 +221,15 @@ private:
         row.values = {arg::time(time), arg::offset(row.offset.value)};
         row.batch = batchWith(row.offset);
 
+        // No record of the segment lies before its first batch, so a lookup that starts there skips none.
+        const bool namesFirstBatch = row.batch && row.batch->pos.value == 0;
+        if (wrong && time == 0 && namesFirstBatch) {
+            row.has = sentence(TR("zeros"));
+            row.effect =
+                sentence(TR("This entry is zeros. A lookup that uses it starts at the beginning of the segment."));
+            return;
+        }
+
         const std::int64_t logged = row.batch ? row.batch->maxTimestamp.value : time;
         if (!row.batch) {
             row.has = sentence(TR("no batch with this offset"));
@@ -236,7 +245,7 @@ private:
         if (!wrong) {
             row.effect = sentence(TR("A lookup by timestamp for %1 or later starts at offset %2."),
                                   {arg::time(time), row.offset});
-        } else if (time >= 0 && time < logged) {
+        } else if (time >= 0 && time < logged && !namesFirstBatch) {
             // The entry's timestamp is too low, so a lookup for a time between the two can start past its record.
             row.effect = sentence(TR("A lookup for a timestamp that is up to %1 later than %2 starts at "
                                      "offset %3 and can skip records."),

@@ -8,40 +8,14 @@
 
 #include <algorithm>
 #include <array>
-#include <cstring>
 
+#include "core/base/minute_text.h"
 #include "core/diagnosis/answer_types/loss_words.h"
 #include "core/diagnosis/replicas/replica_phrases.h"
 
 namespace core {
 
 namespace {
-
-enum class Rounding : std::uint8_t { Down, Up };
-
-/// A time in UTC, as the arguments of a sentence.
-struct DateAndMinute {
-    TextArg date;   // "2026-12-28"
-    TextArg minute; // "12:13"
-};
-
-/// Returns nothing for a timestamp that is no plausible date. Kafka writes -1 for "no timestamp", and producers can set
-/// any value, such as 0.
-std::optional<DateAndMinute> dateAndMinuteOf(std::optional<TimestampMs> time, Rounding rounding)
-{
-    constexpr std::int64_t kMinuteMs = 60'000;
-    constexpr std::int64_t kYear9999Ms = 253'370'764'800'000;
-    if (!time || time->value <= 0 || time->value > kYear9999Ms) {
-        return std::nullopt;
-    }
-
-    // Cutting the seconds off the text rounds down, so rounding up first adds just under a minute.
-    const std::int64_t ms = rounding == Rounding::Up ? time->value + kMinuteMs - 1 : time->value;
-    const std::string text = englishTime(ms);
-    const std::size_t space = text.find(' ');
-    return DateAndMinute{.date = arg::name(text.substr(0, space)),
-                         .minute = arg::name(text.substr(space + 1, std::strlen("12:13")))};
-}
 
 /// Nothing unless both times are known, and on one day.
 std::optional<TextArg> onlyDateOf(const DamagedRecords& range)

@@ -112,45 +112,45 @@ Text destroyedEndsSentence(std::span<const FollowUp> followUps)
 }
 
 /// The story of a repair has a table for the losses that were accepted.
-bool isInTableOfRecords(const FollowUp& followUp, const FrontPage& page)
+bool isInTableOfRecords(const FollowUp& followUp, const ReportAnswer& answer)
 {
-    const auto listed = std::ranges::find(page.records, followUp.records.name, &PartitionRecords::name);
-    return listed != page.records.end() && !followUp.records.openEnd && page.incidents.empty() &&
+    const auto listed = std::ranges::find(answer.records, followUp.records.name, &PartitionRecords::name);
+    return listed != answer.records.end() && !followUp.records.openEnd && answer.problems.empty() &&
            (followUp.records.offsets() - listed->offsetsIn(RecordState::GivenUp)).empty();
 }
 
 /// A crash or a startup can have cost more than any repair has accepted, and the headline has one figure for all.
-void addLossesToTable(FrontPage& page, std::span<const FollowUp> followUps)
+void addLossesToTable(ReportAnswer& answer, std::span<const FollowUp> followUps)
 {
     std::map<std::string, std::size_t> indexByName;
-    for (std::size_t i = 0; i < page.records.size(); ++i) {
-        indexByName[page.records[i].name] = i;
+    for (std::size_t i = 0; i < answer.records.size(); ++i) {
+        indexByName[answer.records[i].name] = i;
     }
     for (const FollowUp& followUp : followUps) {
         for (AffectedEntry entry : followUp.records.entries) {
             if (aftermathOf(entry) != Aftermath::Lost) {
                 continue;
             }
-            const auto [index, isNew] = indexByName.try_emplace(followUp.records.name, page.records.size());
+            const auto [index, isNew] = indexByName.try_emplace(followUp.records.name, answer.records.size());
             if (isNew) {
-                page.records.push_back({{followUp.records.name}});
+                answer.records.push_back({{followUp.records.name}});
             }
             entry.state = entry.after == StateAfter::Removed ? RecordState::GivenUp : RecordState::Gone;
             entry.after = StateAfter::NeedsBackup;
-            PartitionRecords& listed = page.records[index->second];
+            PartitionRecords& listed = answer.records[index->second];
             listed.add(entry.within(entry.offsets - listed.offsets()));
         }
     }
 
     RecordCount lost;
-    for (const PartitionRecords& partition : page.records) {
+    for (const PartitionRecords& partition : answer.records) {
         for (const AffectedEntry& entry : partition.entries) {
             if (isLost(entry.state)) {
                 lost += entry.records();
             }
         }
     }
-    page.loss = lost.count() > 0 ? permanentLossSentence(lost) : followUpTotal(followUps);
+    answer.story.loss = lost.count() > 0 ? permanentLossSentence(lost) : followUpTotal(followUps);
 }
 
 } // namespace
@@ -160,12 +160,12 @@ bool hasFollowUpOfLoss(const Assessment& assessment)
     return assessment.followUps != nullptr && std::ranges::any_of(assessment.followUps->open, mayHaveLostRecords);
 }
 
-void addFollowUps(FrontPage& page, const Assessment& assessment)
+void addFollowUps(ReportAnswer& answer, const Assessment& assessment)
 {
     const std::vector<FollowUp> all = followUpsIn(assessment);
-    if (std::ranges::all_of(all, [&page](const FollowUp& each) { return isInTableOfRecords(each, page); })) {
+    if (std::ranges::all_of(all, [&answer](const FollowUp& each) { return isInTableOfRecords(each, answer); })) {
         if (const Text exported = exportedRecords(all, kMostFollowUpRangesOnFront); !exported.empty()) {
-            page.outlook.push_back(exported);
+            answer.remarks.push_back(exported);
         }
         return;
     }
@@ -174,26 +174,26 @@ void addFollowUps(FrontPage& page, const Assessment& assessment)
     for (const FollowUp& followUp : std::span(all).first(std::min(all.size(), kMostFollowUpsOnFront))) {
         const auto [first, then] = followUpAdvice(followUp);
         const Text advice = std::exchange(lastAdvice, first) == first ? Text() : followedBy(first, then);
-        page.followUps.push_back({mayHaveLostRecords(followUp) ? OffsetState::GivenUp : OffsetState::Readable,
-                                  followUpRecords(followUp, kMostFollowUpRangesOnFront),
-                                  followedBy(detailsOfFollowUp(followUp), advice)});
+        answer.story.followUps.push_back({mayHaveLostRecords(followUp) ? OffsetState::GivenUp : OffsetState::Readable,
+                                          followUpRecords(followUp, kMostFollowUpRangesOnFront),
+                                          followedBy(detailsOfFollowUp(followUp), advice)});
     }
     if (all.size() > kMostFollowUpsOnFront) {
-        page.followUps.push_back({OffsetState::GivenUp,
-                                  sentence(TR("There are %1 follow-ups in all."), {arg::count(std::ssize(all))}),
-                                  sentence(TR("The full report lists them."))});
+        answer.story.followUps.push_back(
+            {OffsetState::GivenUp, sentence(TR("There are %1 follow-ups in all."), {arg::count(std::ssize(all))}),
+             sentence(TR("The full report lists them."))});
     }
 
-    if (page.incidents.empty()) {
-        addLossesToTable(page, all);
-        page.loss = followedBy(page.loss, beyondTotalSentence(all));
-        if (page.style != severityName(Severity::Loss)) {
-            page.style = severityName(std::ranges::any_of(all, mayHaveLostRecords) ? Severity::Loss : Severity::Wrong);
+    if (answer.problems.empty()) {
+        addLossesToTable(answer, all);
+        answer.story.loss = followedBy(answer.story.loss, beyondTotalSentence(all));
+        if (answer.headline.colour != Severity::Loss) {
+            answer.headline.colour = std::ranges::any_of(all, mayHaveLostRecords) ? Severity::Loss : Severity::Wrong;
         }
     }
 }
 
-void addPastRepairs(FrontPage& page, const Assessment& assessment)
+void addPastRepairs(ReportAnswer& answer, const Assessment& assessment)
 {
     constexpr std::size_t kMostRepairs = 6;
     if (assessment.followUps == nullptr) {
@@ -211,28 +211,29 @@ void addPastRepairs(FrontPage& page, const Assessment& assessment)
             }
         }
     }
-    if (page.story.empty() && page.incidents.empty()) {
+    if (answer.story.found.empty() && answer.problems.empty()) {
         for (const Text& title : std::span(problems).first(std::min(problems.size(), kMostRepairs))) {
-            page.story = followedBy(page.story, sentence(TR("%1."), {title}));
+            answer.story.found = followedBy(answer.story.found, sentence(TR("%1."), {title}));
         }
     }
 
     for (const PastRepair& repair : std::span(repairs).first(std::min(repairs.size(), kMostRepairs))) {
-        page.story = followedBy(page.story, repair.outage);
+        answer.story.found = followedBy(answer.story.found, repair.outage);
     }
-    page.story = followedBy(destroyedEndsSentence(assessment.followUps->open), page.story);
+    answer.story.found = followedBy(destroyedEndsSentence(assessment.followUps->open), answer.story.found);
 
-    if (!page.done.empty()) {
+    if (!answer.story.done.empty()) {
         return;
     }
     for (const PastRepair& repair : std::span(repairs).first(std::min(repairs.size(), kMostRepairs))) {
         const Text saved = sentence(repair.savedRecords > 0 ? TR("This restored %1.") : "",
                                     {recordsOrOffsetsPhrase(RecordCount(repair.savedRecords, CountBound::UpTo))});
-        page.done.push_back({OffsetState::Readable, sentence(TR("%1: %2"), {arg::name(repair.host), repair.done}),
-                             followedBy(saved, followUpEvent({.time = repair.time}))});
+        answer.story.done.push_back({OffsetState::Readable,
+                                     sentence(TR("%1: %2"), {arg::name(repair.host), repair.done}),
+                                     followedBy(saved, followUpEvent({.time = repair.time}))});
     }
     if (repairs.size() > kMostRepairs) {
-        page.done.push_back(
+        answer.story.done.push_back(
             {OffsetState::Readable, sentence(TR("There were %1 repairs in all."), {arg::count(std::ssize(repairs))})});
     }
 }

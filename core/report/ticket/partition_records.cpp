@@ -75,7 +75,7 @@ OffsetSet offsetsWithHarm(const TimelineRow& row, Harm harm)
 std::size_t chooseDrawnPartitions(std::vector<PartitionRecords>& partitions)
 {
     std::ranges::stable_sort(partitions, std::greater(), &AffectedPartition::weight);
-    const std::size_t drawn = partitions.size() > kMostDrawnPartitions ? 1 : partitions.size();
+    const std::size_t drawn = std::min(partitions.size(), kMostPicturesOfRows);
     for (PartitionRecords& each : std::span(partitions).subspan(drawn)) {
         each.lanes.clear();
     }

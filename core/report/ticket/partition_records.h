@@ -34,7 +34,9 @@ OffsetSet offsetsWithHarm(const TimelineRow& row, Harm harm);
 
 /// Page 1 names no more ranges of one state for each partition.
 inline constexpr std::size_t kMostListedRanges = 4;
-/// Beyond this number of partitions, page 1 draws only the worst and adds up the rest.
+/// Page 1 draws no more partitions.
+inline constexpr std::size_t kMostPicturesOfRows = 4;
+/// Beyond this number of partitions, its sentences name only the worst and add up the rest.
 inline constexpr std::size_t kMostDrawnPartitions = 3;
 /// Puts the worst partition first, and drops the lanes of those that are not drawn. Returns how many are drawn.
 std::size_t chooseDrawnPartitions(std::vector<PartitionRecords>& partitions);

@@ -53,11 +53,14 @@ public:
             return 18 + lines(block.badge + block.text, 16 * kBoldWidth) * 23 + lines(sentencesOf(block), 16) * 23;
         case Kind::Event:
             return 9 + lines(cells.at(0) + cells.at(1), 17, 34) * 23;
+        case Kind::Losses:
+            return heightOfLosses(block);
         case Kind::Step: {
             const std::string& command = cells.at(0);
             const std::string& loses = cells.at(1);
             const std::string& subject = cells.at(2);
-            return 12 + (lines(block.text + subject + block.aside, 16.5, 36) + lines(loses, 16, 36)) * 23 +
+            return 12 +
+                   (lines(block.text + block.caption + subject + block.aside, 16.5, 36) + lines(loses, 16, 36)) * 23 +
                    code(continuedCommand(command));
         }
         case Kind::Aside:
@@ -112,6 +115,20 @@ private:
         return height;
     }
 
+    /// The cells of a row share its width, and a row that is too long for it takes at least a second line.
+    double heightOfLosses(const ReportBlock& table) const
+    {
+        double height = table.text.empty() ? 16 : 40;
+        for (const std::vector<std::string>& row : table.rows) {
+            std::string all;
+            for (const std::string& cell : row) {
+                all += cell + "    ";
+            }
+            height += 11 + 20 * lines(all, 16);
+        }
+        return height;
+    }
+
     /// Reads the last number of the viewBox that svgPicture() writes.
     static double heightOfSvg(std::string_view svg)
     {
@@ -125,6 +142,27 @@ private:
 };
 
 } // namespace
+
+std::size_t sizeOfFirstSheet(std::span<const ReportBlock> front)
+{
+    constexpr double kReadableScale = 0.9;
+    std::optional<std::size_t> fitting;
+    bool hasStep = false;
+    for (std::size_t size = 0; size < front.size(); ++size) {
+        // The commands of a step follow it without a number, and a heading stays with its step.
+        const ReportBlock& next = front[size];
+        const bool isNumbered = next.kind == ReportBlock::Kind::Step && !next.badge.empty();
+        const bool followsStep = size > 0 && front[size - 1].kind == ReportBlock::Kind::Step;
+        if (hasStep && followsStep && (isNumbered || next.kind == ReportBlock::Kind::Heading)) {
+            if (fitting && printedScale(front.first(size)) < kReadableScale) {
+                break;
+            }
+            fitting = size;
+        }
+        hasStep = hasStep || isNumbered;
+    }
+    return fitting.value_or(front.size());
+}
 
 std::optional<double> printedScale(std::span<const ReportBlock> front)
 {

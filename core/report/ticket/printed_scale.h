@@ -11,4 +11,8 @@ namespace core {
 /// Returns the largest scale at which the blocks fit, or nothing if the text would become too small to read.
 std::optional<double> printedScale(std::span<const ReportBlock> front);
 
+/// The number of blocks on the first sheet, if all of page 1 would be too small to read there, as with steps for many
+/// hosts. It has as many steps as fit, and at least one.
+std::size_t sizeOfFirstSheet(std::span<const ReportBlock> front);
+
 } // namespace core

@@ -131,7 +131,14 @@ Text sumOfRows(const PartitionRecords& partition)
             sentence(TR("After a crash, records from offset %1 on may be lost too."), {*partition.openEnd}));
     }
     if (const std::int64_t intact = partition.intact.value_or(0); intact > 0) {
-        sentences.push_back({{TR_N("The other %n records are intact."), "The other record is intact."}, {}, intact});
+        RecordCount all(intact);
+        for (const AffectedEntry& each : partition.entries) {
+            all += each.records();
+        }
+        sentences.push_back({{TR_N("The other %n of the partition's %1 records are not affected."),
+                              "The other one of the partition's %1 records is not affected."},
+                             {arg::count(all.count())},
+                             intact});
     }
     return sentencesAsOneText(sentences);
 }

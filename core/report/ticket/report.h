@@ -38,6 +38,7 @@ struct ReportOptions {
     std::string ticket = {};
     std::string note = {};
     std::string backupRoot = {}; // where the journals of repairs are; empty: they are not listed
+    std::vector<Text> problemsOutside = {}; // the titles of those in the rest of a case that the user has narrowed
     bool showsPaths = false;     // pages name files by their whole local path, as JSON does
     bool forPages = false;       // then only the full length needs versions, index density and checksums
 };
@@ -66,7 +67,7 @@ struct ReportIncident {
     std::vector<const Finding*> related = {};
     std::vector<const Finding*> repeats = {}; // the findings of incidents that differ only in location and numbers
 
-    bool isProblem() const { return told.first.kind == Incident::Kind::Problem; }
+    bool isProblem() const { return told.isProblem(); }
 };
 
 struct ReportDensity {
@@ -127,6 +128,11 @@ struct ReportPartition {
     bool complete = true;                              // Coverage::isComplete()
 };
 
+/// Of the files as they were before the last repair.
+struct FormerVerdict : Problem {
+    Text headline = {};
+};
+
 struct Report {
     std::string title = {}; // "orders-0", escaped
     std::string path = {};  // as it was given, escaped
@@ -146,6 +152,7 @@ struct Report {
     std::string ticket = {};
     std::string note = {};
     std::vector<ReportPin> pins = {};
+    std::vector<Text> problemsOutside = {};
     bool hasLogs = false;         // of the broker as an application
     bool isOfEmptyLogDir = false; // an empty folder was given, and no partition
     bool showsPaths = false;
@@ -154,7 +161,7 @@ struct Report {
     std::vector<ReportLogDir> logDirs = {};
     std::vector<ReportIncident> incidents = {}; // in the order of `check`
     std::vector<Journal> repairs = {};          // newest first
-    std::optional<Problem> beforeRepair = {};
+    std::optional<FormerVerdict> beforeRepair = {};
     std::vector<ReportChecksum> checksums = {};
     std::vector<Text> omitted = {};
     std::shared_ptr<const ReportSummary> summary = {};   // what was read for page 1; only for pages

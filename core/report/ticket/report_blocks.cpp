@@ -6,22 +6,6 @@ namespace core {
 
 constexpr std::string_view kChineseFullStop = "\u3002";
 
-std::pair<std::string_view, std::string_view> leadAndRest(std::string_view text)
-{
-    const auto endOf = [text](std::string_view stop, std::size_t keptBytes) {
-        const std::size_t at = text.find(stop);
-        return at == std::string_view::npos ? text.size() : at + keptBytes;
-    };
-    constexpr std::size_t kLongestLead = 40;
-    constexpr std::string_view kChineseComma = "\uFF0C";
-    std::size_t end = std::min(endOf(". ", 1), endOf(kChineseFullStop, kChineseFullStop.size()));
-    if (end > kLongestLead) {
-        end = std::min({end, endOf(", and ", 1), endOf(", or ", 1), endOf(", because ", 1),
-                        endOf(kChineseComma, kChineseComma.size())});
-    }
-    return {text.substr(0, end), text.substr(end)};
-}
-
 std::string sentencesOf(const ReportBlock& block)
 {
     std::string text;
@@ -66,18 +50,6 @@ std::size_t frontSize(std::span<const ReportBlock> blocks)
         return block.kind == ReportBlock::Kind::Heading && (block.level == 1 || !block.id.empty());
     };
     return static_cast<std::size_t>(std::ranges::find_if(blocks, isBeyond) - blocks.begin());
-}
-
-std::size_t sizeBeforeSteps(std::span<const ReportBlock> front)
-{
-    std::size_t heading = front.size();
-    for (std::size_t i = 0; i < front.size(); ++i) {
-        if (front[i].kind == ReportBlock::Kind::Step) {
-            return heading;
-        }
-        heading = front[i].level == 2 ? i : heading;
-    }
-    return front.size();
 }
 
 std::string titleOf(std::span<const ReportBlock> blocks)

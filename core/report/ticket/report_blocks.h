@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "core/diagnosis/answer/loss_cells.h"
 #include "core/report/text/report_language.h"
 
 namespace core {
@@ -30,11 +31,13 @@ struct ReportBlock {
         LogLine,  // `aside` says where it is from
         Chain,    // a cause per row, which leads to the next; `id` is that of its evidence
         Records,  // `records`, and `text` below them
+        Losses,   // the titles of `columns`, a row for each of `outcomes`, of which the last is the total; `text` is
+                  // a note on that
         Incident, // `text` may be empty; a sentence per row; `id` is that of its evidence
         Event,    // `text` is the SVG of its mark. Its row has a sentence in bold, and the rest
-        Step,     // `badge` is its number. Its row has the command, what it loses and its subject; each may be empty.
-                  // Only the step that ends the outage has an `aside`, which says so. Without a number, it is one of
-                  // the places of the step before
+        Step, // `badge` is its number. `text` is bold, and `caption` follows it. Its row has the command, what it loses
+              // and its subject; each may be empty. Only the step that ends the outage has an `aside`, which says so.
+              // Without a number, it is one of the places of the step before
         Paragraph,
         Aside, // a location or remark in small print
         Quote, // may have several lines
@@ -58,13 +61,16 @@ struct ReportBlock {
     std::string aside = {};               // in small print: at the right of a Heading, or at the end of a Paragraph
     std::string mark = {};                // the SVG of a square mark, which a Heading shows instead of its badge
     std::string caption = {};
+    std::vector<LossColumn> columns = {};
+    std::vector<RowOutcome> outcomes = {};
 };
 
 /// The style of the Heading that begins the pinned figures, on a page of their own.
 inline constexpr const char* kFiguresStyle = "figures";
 
-/// The first sentence of a step, or the first clause of a long one, which is set in bold, and the rest.
-std::pair<std::string_view, std::string_view> leadAndRest(std::string_view text);
+/// The style of a Heading above nothing but pictures.
+inline constexpr const char* kOnlyPicturesStyle = "pictures";
+
 /// Joins the rows of a Verdict or an Incident into running text.
 std::string sentencesOf(const ReportBlock& block);
 /// Whether a Verdict is set in a smaller type, because it would take more than three lines.
@@ -75,9 +81,6 @@ std::vector<double> sharesOfLinks(const ReportBlock& chain);
 bool isStressedLink(const ReportBlock& chain, std::size_t link);
 /// The number of blocks on page 1. It ends before the evidence, or before the repairs and figures of a short report.
 std::size_t frontSize(std::span<const ReportBlock> blocks);
-/// The number of blocks before the heading of the steps, or all. Steps for many hosts would make page 1 too small to
-/// read, so they then begin a sheet of their own.
-std::size_t sizeBeforeSteps(std::span<const ReportBlock> front);
 /// "Kafka incident report · orders-0"
 std::string titleOf(std::span<const ReportBlock> blocks);
 

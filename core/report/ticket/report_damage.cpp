@@ -304,8 +304,10 @@ std::vector<TimelineRow> comparedRows(const PartitionReplicas& partition, const 
 
         // A replica that needs no restore may just be behind, so its shorter log is not drawn as missing records.
         // `needs.lost` has the offsets that no replica has intact.
+        // Running replicas were read at different times, so one that ends earlier may only have been read first.
         if (replica.absent || needsRestoring(partition, comparison, i)) {
-            add(Harm::Missing, end, std::max(comparison.end, needs.lost.empty() ? end : needs.lost.back().to));
+            const Offset knownEnd = replica.running && !replica.absent ? end : comparison.end;
+            add(Harm::Missing, end, std::max(knownEnd, needs.lost.empty() ? end : needs.lost.back().to));
         }
 
         // Corrupt bytes after the last valid batch have no offsets, so they are marked at the log end.

@@ -1,5 +1,5 @@
-// Lays out a FrontPage, which report_summary.cpp has gathered, as ReportBlocks. These are elements with translated
-// texts that do not depend on the output format. The kind of a block decides what its `rows` hold.
+// Lays out a ReportAnswer as ReportBlocks. These are elements with translated texts that do not depend on the output
+// format. The kind of a block decides what its `rows` hold.
 //
 // An incident is a group of findings with one cause. The story tells of a repair that has been made.
 
@@ -8,11 +8,13 @@
 #include <algorithm>
 
 #include "core/case/server_log/quote_text.h"
+#include "core/diagnosis/answer/loss_cells.h"
 #include "core/diagnosis/incidents/problem_order.h"
 #include "core/diagnosis/log_answers/answer_lines.h"
 #include "core/diagnosis/log_answers/recent_deletions.h"
 #include "core/diagnosis/replicas/replica_phrases.h"
 #include "core/report/command_output/log_answer_rows.h"
+#include "core/report/ticket/records_picture.h"
 #include "core/report/ticket/records_section.h"
 #include "core/report/ticket/report_words.h"
 #include "core/report/ticket/steps_section.h"
@@ -21,11 +23,12 @@ namespace core {
 
 namespace {
 
-/// Translates a FrontPage and lays it out as blocks, from top to bottom. A section without content has no heading.
+/// Translates an answer and lays it out as blocks, from top to bottom. A section without content has no heading.
 class FrontWriter {
 public:
-    FrontWriter(const FrontPage& page, const ReportLanguage& language)
-        : page_(page)
+    FrontWriter(const ReportHead& head, const ReportAnswer& answer, const ReportLanguage& language)
+        : head_(head)
+        , answer_(answer)
         , language_(language)
     {
     }
@@ -34,19 +37,26 @@ public:
     {
         addTitle();
         blocks_.push_back({.kind = Kind::Verdict,
-                           .text = said(page_.headline),
-                           .rows = linesOf(page_.outlook),
-                           .style = page_.style,
-                           .loss = said(page_.loss)});
-        if (!page_.note.empty()) {
-            blocks_.push_back({Kind::Quote, page_.note});
+                           .text = said(answer_.headline.text.lead),
+                           .rows = linesOf(answer_.remarks),
+                           .style = style_,
+                           .loss = said(answer_.story.loss)});
+        if (!head_.note.empty()) {
+            blocks_.push_back({Kind::Quote, head_.note});
         }
 
         addAnswersAndCauses();
-        addRecords();
+        hasTable() ? addTable() : addRecords();
         addOtherProblems();
         addStory();
-        append(stepsBlocks(page_, languageOfSteps));
+        append(stepsBlocks(answer_, languageOfSteps));
+        if (!answer_.problemsOutside.empty()) {
+            section(TR("Problems outside this report"));
+            blocks_.push_back({.kind = Kind::List, .rows = linesOf(answer_.problemsOutside)});
+        }
+        if (hasTable()) {
+            addPicturesOfRows();
+        }
         addRecentDeletions();
         addWhatWasNotChecked();
         return std::move(blocks_);
@@ -70,69 +80,68 @@ private:
     void addTitle()
     {
         std::string origin;
-        for (const Text& part : page_.origin) {
+        for (const Text& part : head_.origin) {
             origin += said(part) + " · ";
         }
-        const std::string time = englishTime(page_.madeMs);
+        const std::string time = englishTime(head_.madeMs);
         origin += said("%1", {arg::name(time.substr(0, time.find(' ')))});
 
-        const TextArg subject = arg::name(page_.subject);
+        const TextArg subject = arg::name(head_.subject);
         const char* const footer =
-            page_.hasPayloads ? TR("Made with Seglens from %1. This report can contain record keys and values.")
+            head_.hasPayloads ? TR("Made with Seglens from %1. This report can contain record keys and values.")
                               : TR("Made with Seglens from %1. This report contains no record keys or values.");
-        const bool isCalm = page_.incidents.empty() && page_.done.empty() && page_.followUps.empty();
+        const bool isCalm = answer_.problems.empty() && answer_.story.done.empty() && answer_.story.followUps.empty();
         blocks_.push_back({.kind = Kind::Title,
                            .text = said(isCalm ? TR("Kafka health report") : TR("Kafka incident report")),
-                           .rows = {{page_.ticket.empty() ? said("%1", {subject}) : page_.ticket, origin,
+                           .rows = {{head_.ticket.empty() ? said("%1", {subject}) : head_.ticket, origin,
                                      said(footer, {subject}), said(TR("Contents"))}},
-                           .aside = isCalm ? "" : said(page_.scope)}); // a calm page lists it under "What was checked"
+                           .aside = isCalm ? "" : said(head_.scope)}); // a calm page lists it under "What was checked"
     }
 
     /// The chain of causes is the answer to a line that the first incident explains. Otherwise it has its own heading.
     void addAnswersAndCauses()
     {
-        bool hasChain = page_.causes.links.empty();
-        for (const LogAnswer& answer : page_.answers) {
-            const bool isFirst = &answer == &page_.answers.front();
-            const bool isOfHeadline =
-                answer.kind == LogAnswer::Kind::StillAProblem && answer.incident == std::size_t{0};
+        bool hasChain = answer_.causes.links.empty();
+        for (const LogAnswer& line : answer_.logAnswers) {
+            const bool isFirst = &line == &answer_.logAnswers.front();
+            const bool isOfHeadline = line.kind == LogAnswer::Kind::StillAProblem && line.incident == std::size_t{0};
             if (isFirst) {
-                section(answer.pasted || answer.incident ? TR("Your error") : TR("In your server log"));
+                section(line.pasted || line.incident ? TR("Your error") : TR("In your server log"));
             }
 
-            if (isFirst && isOfHeadline && !hasChain && !page_.asksForSource) {
+            if (isFirst && isOfHeadline && !hasChain && !answer_.asksForSource) {
                 blocks_.back().loss = said(TR("is still a problem"));
-                blocks_.back().style = page_.style;
-                addLogLine(answer);
+                blocks_.back().style = style_;
+                addLogLine(line);
                 addChain();
                 hasChain = true;
             } else {
-                addLogLine(answer);
-                addAnswer(answer);
+                addLogLine(line);
+                addAnswer(line);
             }
         }
 
         if (!hasChain) {
-            section(page_.lossAwaitsAnswer ? TR("What the files show") : TR("The cause"));
+            section(answer_.lossAwaitsAnswer ? TR("What the files show") : TR("The cause"));
             addChain();
         }
     }
 
-    void addLogLine(const LogAnswer& answer)
+    void addLogLine(const LogAnswer& line)
     {
-        if (answer.line.empty()) {
-            blocks_.push_back({Kind::LogLine, said(headingOf(answer))});
+        if (line.line.empty()) {
+            blocks_.push_back({Kind::LogLine, said(headingOf(line))});
         } else {
             blocks_.push_back(
-                {.kind = Kind::LogLine, .text = said("%1", {loggedWords(answer.line)}), .aside = said(answer.origin)});
+                {.kind = Kind::LogLine, .text = said("%1", {loggedWords(line.line)}), .aside = said(line.origin)});
         }
     }
 
-    void addAnswer(const LogAnswer& answer)
+    void addAnswer(const LogAnswer& line)
     {
-        blocks_.push_back({.kind = Kind::Incident, .rows = linesOf({textBelowHeadline(answer)})});
-        const std::optional<Step>& request = answer.request;
-        if (request && std::ranges::count(page_.requests, request->command, &Step::command) == 0) {
+        blocks_.push_back({.kind = Kind::Incident, .rows = linesOf({textBelowHeadline(line)})});
+        const std::optional<Step>& request = line.request;
+        if (request && std::ranges::count(answer_.requests, request->command, &Step::command) == 0) {
             blocks_.push_back({Kind::Paragraph, said(request->text)});
             blocks_.push_back({Kind::Code, request->command});
         }
@@ -141,50 +150,96 @@ private:
     void addChain()
     {
         blocks_.push_back(
-            {.kind = Kind::Chain, .rows = linesOf(page_.causes.links), .style = page_.style, .id = incidentAnchor(0)});
-        if (!page_.causes.remarks.empty()) {
-            blocks_.push_back({Kind::Paragraph, said(sentencesAsOneText(page_.causes.remarks))});
+            {.kind = Kind::Chain, .rows = linesOf(answer_.causes.links), .style = style_, .id = incidentAnchor(0)});
+        if (!answer_.causes.remarks.empty()) {
+            blocks_.push_back({Kind::Paragraph, said(sentencesAsOneText(answer_.causes.remarks))});
         }
     }
 
     void addRecords()
     {
-        std::vector<ReportBlock> blocks = recordsBlocks(
-            page_.records, english(page_.headline) + ' ' + english(page_.loss), !page_.steps.empty(), language_);
-        if (std::string svg = timelineSvg(page_.pictured, page_.replicas, {}, language_, page_.accounts);
+        std::vector<ReportBlock> blocks =
+            recordsBlocks(answer_.records, english(answer_.headline.text.lead) + ' ' + english(answer_.story.loss),
+                          !answer_.steps.empty(), language_);
+        if (std::string svg =
+                timelineSvg(answer_.story.pictured, answer_.story.replicas, {}, language_, answer_.story.accounts);
             !svg.empty()) {
             blocks.insert(blocks.begin(), {Kind::Picture, std::move(svg)});
         }
 
         // Markdown has no pictures, and would be left with an empty section.
         if (std::ranges::count(blocks, Kind::Records, &ReportBlock::kind) > 0) {
-            section(page_.lossAwaitsAnswer ? TR("The records, if the answer is no") : TR("The records"));
+            section(answer_.lossAwaitsAnswer ? TR("The records, if the answer is no") : TR("The records"));
         }
         append(std::move(blocks));
+    }
+
+    bool hasTable() const { return answer_.table.isShown(); }
+
+    void addTable()
+    {
+        const std::vector<LossRow> rows = printedRows(answer_.table);
+        ReportBlock table{.kind = Kind::Losses, .text = said(exportableSentence(rows.back()))};
+        table.columns = filledColumns(rows);
+        for (auto& titles = table.rows.emplace_back(); const LossColumn column : table.columns) {
+            titles.push_back(said(titleOfColumn(column)));
+        }
+        for (const LossRow& row : rows) {
+            table.outcomes.push_back(row.outcome);
+            for (auto& cells = table.rows.emplace_back(); const LossColumn column : table.columns) {
+                cells.push_back(said(lossCell(row, column)));
+            }
+        }
+        section(answer_.lossAwaitsAnswer ? TR("What is affected, if the answer is no") : TR("What is affected"));
+        blocks_.push_back(std::move(table));
+    }
+
+    /// Markdown has no pictures, and leaves out their heading with them.
+    void addPicturesOfRows()
+    {
+        std::vector<ReportBlock> pictures;
+        for (const LossRow& row : answer_.table.rows) {
+            const auto drawn = std::ranges::find_if(answer_.records, [&row](const PartitionRecords& each) {
+                return !each.lanes.empty() && each.name == row.partition;
+            });
+            if (drawn == answer_.records.end() || !row.hasRecords()) {
+                continue;
+            }
+            if (std::string svg = recordsSvg(*drawn, /*isOneOfSeveral=*/true, language_); !svg.empty()) {
+                pictures.push_back({Kind::Picture, std::move(svg)});
+            }
+        }
+        if (!pictures.empty()) {
+            section(TR("Where the records were"));
+            blocks_.back().style = kOnlyPicturesStyle;
+            append(std::move(pictures));
+        }
     }
 
     void addOtherProblems()
     {
         std::vector<ReportBlock> listed;
         std::size_t unlisted = 0;
-        for (std::size_t i = 1; i < page_.incidents.size(); ++i) {
-            const FrontPage::Incident& incident = page_.incidents[i];
-            if (incident.isShownElsewhere) {
+        for (const CaseIncident* const problem : answer_.problems) {
+            const CaseIncident& incident = *problem;
+            const std::size_t i = incident.index;
+            if (answer_.toldElsewhere.contains(i)) {
                 continue;
             }
-            if (i >= FrontPage::kMaxIncidents && !costsRecords(incident.first.harm.kind)) {
+            if (i >= ReportAnswer::kMostProblems && !costsRecords(incident.first.harm.kind)) {
                 ++unlisted;
                 continue;
             }
             const Text doubt = incident.inferred && !incident.first.isQuestion
                                    ? sentence(TR("This is inferred; the files do not prove it."))
                                    : Text();
-            listed.push_back({.kind = Kind::Incident,
-                              .text = said(incident.title),
-                              .rows = linesOf({sentencesAsOneText({incident.proof, doubt})}),
-                              .style = std::string(severityName(incident.first.severity)),
-                              .badge = said(labelOf(incident.first).badge),
-                              .id = incidentAnchor(i)});
+            listed.push_back(
+                {.kind = Kind::Incident,
+                 .text = said(incident.title),
+                 .rows = linesOf({sentencesAsOneText({incident.why.empty() ? Text() : incident.why.front(), doubt})}),
+                 .style = std::string(severityName(incident.first.severity)),
+                 .badge = said(labelOf(incident.first).badge),
+                 .id = incidentAnchor(i)});
         }
 
         if (!listed.empty()) {
@@ -193,42 +248,42 @@ private:
         }
         if (unlisted > 0) {
             constexpr Sentence kNotTold{TR_N("%n more problems did not fit on this page."),
-                                        "%n more problem did not fit on this page."};
+                                        "%n more problem did not fit on this answer."};
             blocks_.push_back({Kind::Aside, said(cell::counted(kNotTold, unlisted))});
         }
     }
 
     void addStory()
     {
-        if (!page_.story.empty()) {
+        if (!answer_.story.found.empty()) {
             section(TR("What was wrong"));
-            blocks_.push_back({.kind = Kind::Incident, .rows = linesOf({page_.story})});
-            addEvents(page_.happened);
+            blocks_.push_back({.kind = Kind::Incident, .rows = linesOf({answer_.story.found})});
+            addEvents(answer_.story.happened);
         }
-        if (!page_.done.empty()) {
+        if (!answer_.story.done.empty()) {
             section(TR("What was done"));
-            addEvents(page_.done);
+            addEvents(answer_.story.done);
         }
-        if (!page_.followUps.empty()) {
+        if (!answer_.story.followUps.empty()) {
             section(TR("Follow-up"));
-            addEvents(page_.followUps);
+            addEvents(answer_.story.followUps);
         }
     }
 
-    void addEvents(const std::vector<FrontPage::Event>& events)
+    void addEvents(const std::vector<RepairStory::Event>& events)
     {
-        for (const FrontPage::Event& event : events) {
+        for (const RepairStory::Event& event : events) {
             blocks_.push_back({Kind::Event, swatchSvg(event.mark), {{said(event.lead), said(event.rest)}}});
         }
     }
 
     void addRecentDeletions()
     {
-        if (page_.deletions == nullptr) {
+        if (answer_.deletions == nullptr) {
             return;
         }
         section(TR("Recent deletions"));
-        for (const RecentDeletion& line : page_.deletions->lines) {
+        for (const RecentDeletion& line : answer_.deletions->lines) {
             blocks_.push_back({Kind::Event, swatchSvg(OffsetState::Deleted), {{line.timeText(), said(line.text)}}});
         }
     }
@@ -236,39 +291,42 @@ private:
     /// Beside a problem this is a line or two. Without one, the limits of the all-clear are the news.
     void addWhatWasNotChecked()
     {
-        const bool hasProblem = !page_.incidents.empty();
+        const bool hasProblem = !answer_.problems.empty();
         const std::size_t mostQuestions = hasProblem ? 1 : 6;
-        std::vector<Text> lines = page_.openQuestions;
+        std::vector<Text> lines = answer_.limits;
         if (lines.size() > mostQuestions) {
             constexpr Sentence kRest{TR_N("The full report lists %n more limits."),
                                      "The full report lists %n more limit."};
             lines.resize(mostQuestions);
-            lines.push_back(cell::counted(kRest, page_.openQuestions.size() - mostQuestions));
+            lines.push_back(cell::counted(kRest, answer_.limits.size() - mostQuestions));
         }
-        if (!page_.notChecked.empty()) {
-            lines.push_back(sentence(TR("Not checked: %1."), {listPhrase(page_.notChecked, page_.notChecked.size())}));
+        if (!answer_.notChecked.empty()) {
+            lines.push_back(
+                sentence(TR("Not checked: %1."), {listPhrase(answer_.notChecked, answer_.notChecked.size())}));
         }
 
-        if (hasProblem || !page_.done.empty() || !page_.followUps.empty()) {
+        if (hasProblem || !answer_.story.done.empty() || !answer_.story.followUps.empty()) {
             blocks_.push_back({Kind::Aside, said(sentencesAsOneText(lines))});
         } else {
             section(TR("What was checked"));
-            lines.insert(lines.begin(), page_.scope);
+            lines.insert(lines.begin(), head_.scope);
             blocks_.push_back({.kind = Kind::List, .rows = linesOf(lines)});
         }
     }
 
-    const FrontPage& page_;
+    const ReportHead& head_;
+    const ReportAnswer& answer_;
+    const std::string style_{answer_.headline.colour ? severityName(*answer_.headline.colour) : "none"};
     const ReportLanguage& language_;
     std::vector<ReportBlock> blocks_;
 };
 
 } // namespace
 
-std::vector<ReportBlock> frontBlocks(const FrontPage& page, const ReportLanguage& language,
+std::vector<ReportBlock> frontBlocks(const ReportHead& head, const ReportAnswer& answer, const ReportLanguage& language,
                                      const ReportLanguage& originLanguage)
 {
-    return FrontWriter(page, language).write(page.stepsAreForOrigin ? originLanguage : language);
+    return FrontWriter(head, answer, language).write(answer.stepsAreForOrigin ? originLanguage : language);
 }
 
 std::string incidentAnchor(std::size_t index)

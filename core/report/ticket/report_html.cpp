@@ -32,6 +32,7 @@ th,td{text-align:left;vertical-align:top;padding:4px 14px 4px 0;border-bottom:1p
 .pairs{font-size:14px}.pairs th{font-weight:400;width:24%}.pairs th,.pairs td{border:0;padding:1px 10px 1px 0}.pairs td{overflow-wrap:anywhere}
 .records{font-size:15px;margin:6px 0 0}.records thead th{font-weight:400;border-color:var(--quiet)}.records td{padding:5px 16px 5px 0;white-space:pre-line}.records td:first-child{padding-left:28px;font-weight:700}.records td:last-child{padding-right:0}
 .records tr>:nth-child(2){text-align:right;white-space:nowrap;padding-right:22px}.records td.none{color:var(--fg)}.records tfoot td{border:0;color:var(--quiet)}
+.losses{font-size:14px}.losses td,.losses th{padding:5px 12px 5px 0}.losses tr>:last-child{padding-right:0}.losses .count{text-align:right}.losses td[class]{color:var(--fg)}.losses tr:last-child{font-weight:700}
 .swatch{width:20px;margin:0 8px -2px -28px}.timeline{display:block;width:100%;margin:10px 0}svg g{font-family:inherit}
 pre{background:var(--shade);border-radius:4px;padding:7px 12px;font:12.5px/1.5 "DejaVu Sans Mono",Menlo,Consolas,monospace;white-space:pre-wrap;margin:6px 0}
 .step{position:relative;padding-left:36px;margin:12px 0}.step pre{user-select:all}.step .loss{display:block;color:var(--fg)}
@@ -129,6 +130,34 @@ std::string htmlRecords(const ReportBlock& block)
     return htmlAround("div class=\"scroll\"", htmlAround("table class=\"records\"", out));
 }
 
+std::string htmlLossCell(const ReportBlock& block, std::size_t row, std::size_t column)
+{
+    const LossColumn kind = block.columns[column];
+    const std::string text = htmlEscaped(block.rows[row][column]);
+    if (row == 0) {
+        return htmlAround(holdsCounts(kind) ? R"(th scope="col" class="count")" : R"(th scope="col")", text);
+    }
+    if (kind == LossColumn::Outcome) {
+        return htmlAround(isGoodOutcome(block.outcomes[row - 1]) ? R"(td class="none")" : R"(td class="loss")", text);
+    }
+    const bool isBold = kind == LossColumn::Partition || kind == LossColumn::Lost;
+    return htmlAround(holdsCounts(kind) ? R"(td class="count")" : "td", isBold ? htmlAround("b", text) : text);
+}
+
+std::string htmlLosses(const ReportBlock& block)
+{
+    std::string out;
+    for (std::size_t row = 0; row < block.rows.size(); ++row) {
+        std::string cells;
+        for (std::size_t column = 0; column < block.columns.size(); ++column) {
+            cells += htmlLossCell(block, row, column);
+        }
+        out += row == 0 ? htmlAround("thead", htmlAround("tr", cells)) : htmlAround("tr", cells);
+    }
+    return htmlAround("div class=\"scroll\"", htmlAround("table class=\"losses\"", out)) +
+           htmlElement("p class=\"place\"", block.text);
+}
+
 std::string htmlCommand(const std::string& command)
 {
     std::string out;
@@ -156,7 +185,7 @@ public:
     {
         const std::size_t front = frontSize(blocks_);
         const std::span<const ReportBlock> page = blocks_.first(front);
-        const std::size_t onFirstSheet = printedScale(page) ? front : sizeBeforeSteps(page);
+        const std::size_t onFirstSheet = printedScale(page) ? front : sizeOfFirstSheet(page);
         if (onFirstSheet < front) {
             addSheet(page.first(onFirstSheet), /*footer=*/{});
             addSheet(page.subspan(onFirstSheet), titleCells().at(2));
@@ -223,6 +252,8 @@ private:
             return chain(block);
         case Kind::Records:
             return htmlRecords(block);
+        case Kind::Losses:
+            return htmlLosses(block);
         case Kind::Step:
             return step(block);
         case Kind::Paragraph:
@@ -317,10 +348,9 @@ private:
 
     static std::string step(const ReportBlock& block)
     {
-        const auto [lead, rest] = leadAndRest(block.text);
         const std::vector<std::string>& cells = block.rows.front();
-        const std::string text = htmlElement("b class=\"ends\"", block.aside) + htmlElement("b", lead) +
-                                 htmlEscaped(rest) + htmlAppended("span class=\"place\"", cells.at(2)) +
+        const std::string text = htmlElement("b class=\"ends\"", block.aside) + htmlElement("b", block.text) +
+                                 htmlEscaped(block.caption) + htmlAppended("span class=\"place\"", cells.at(2)) +
                                  htmlAppended("span class=\"loss\"", cells.at(1));
         return htmlAround(block.aside.empty() ? "div class=\"step\"" : "div class=\"step none\"",
                           htmlElement("b class=\"number\"", block.badge) + htmlAround("p", text) +

@@ -191,7 +191,7 @@ void writeTicketMembers(JsonWriter& json, const Report& report)
     writeObjects(json, "logDirs", report.logDirs, writeReportLogDir);
     writeObjects(json, "repairs", report.repairs, writePastRepair);
     writeFollowUps(json, report.assessment->followUps.get());
-    json.member("beforeRepair", unlessEmpty(report.beforeRepair ? english(sentenceOf(*report.beforeRepair)) : ""));
+    json.member("beforeRepair", unlessEmpty(report.beforeRepair ? english(report.beforeRepair->headline) : ""));
     writeObjects(json, "bookmarks", allowedPins(report), writeReportedPin);
     writeObjects(json, "checksums", report.checksums, writeChecksum);
     writeSentences(json, "omitted", report.omitted);
@@ -236,7 +236,7 @@ void writeReport(JsonWriter& json, const Report& report, const std::function<boo
     json.key("settings");
     writeSettings(json, settingValues(settingsOf(report)));
     json.key("verdict");
-    writeVerdict(json, report.verdict);
+    writeVerdict(json, *report.assessment);
     writeStartPermission(json.key("startPermission"), report.assessment->startPermission);
     json.key("scanned").beginObject();
     json.member("bytes", report.scanned.bytes);

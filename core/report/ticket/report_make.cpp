@@ -42,6 +42,7 @@ public:
         report_.length = options_.length;
         report_.ticket = options_.ticket;
         report_.note = options_.note;
+        report_.problemsOutside = options_.problemsOutside;
         report_.pins = options_.pins;
         report_.hasLogs = !case_.evidence().logs.empty();
         report_.showsPaths = options_.showsPaths;

@@ -61,7 +61,7 @@ std::string markdownStep(const ReportBlock& block)
         const std::string host = block.text.empty() ? "" : indent + markdownEscaped(block.text) + '\n';
         return host + markdownCode(cells.front(), indent);
     }
-    std::string out = block.badge + ". " + markdownEscaped(block.text);
+    std::string out = block.badge + ". " + markdownEscaped(block.text + block.caption);
     out += cells.at(1).empty() ? "" : " **" + markdownEscaped(cells[1]) + "**";
     out += block.aside.empty() ? "" : " **(" + markdownEscaped(block.aside) + ")**";
     out += cells.at(2).empty() ? "\n" : " (" + markdownEscaped(cells[2]) + ")\n";
@@ -119,6 +119,8 @@ std::string markdownBlock(const ReportBlock& block)
         return markdownChain(block);
     case Kind::Records:
         return markdownRecords(block);
+    case Kind::Losses:
+        return markdownTable({.rows = block.rows}) + markdownBetween("\n", block.text, "\n");
     case Kind::Step:
         return markdownStep(block);
     case Kind::Heading:
@@ -156,7 +158,8 @@ std::string markdownPage(std::span<const ReportBlock> blocks)
 {
     std::string out;
     for (const ReportBlock& block : blocks) {
-        if (block.kind != ReportBlock::Kind::Picture || !block.rows.empty()) {
+        const bool isOnlyPicture = block.kind == ReportBlock::Kind::Picture && block.rows.empty();
+        if (!isOnlyPicture && block.style != kOnlyPicturesStyle) {
             out += (out.empty() ? "" : "\n") + markdownBlock(block);
         }
     }

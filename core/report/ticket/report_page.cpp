@@ -45,8 +45,8 @@ public:
 
     std::vector<ReportBlock> build(const ReportLanguage& originLanguage)
     {
-        const FrontPage front = frontPageOf(report_, language_.text);
-        blocks_ = frontBlocks(front, language_, originLanguage);
+        const ReportAnswer front = answerOfReport(report_, language_.text);
+        blocks_ = frontBlocks(headOfReport(report_), front, language_, originLanguage);
         if (short_) {
             addRepairs();
             addFigures();
@@ -55,6 +55,12 @@ public:
 
         heading(1, sentence(TR("Evidence")));
         addIncidents();
+        if (front.table.isShown()) { // which has neither the offsets nor the states of the records
+            section(TR("The records"), Fold::Open);
+            std::ranges::copy_if(recordsBlocks(front.records, {}, !front.steps.empty(), language_),
+                                 std::back_inserter(blocks_),
+                                 [](const ReportBlock& each) { return each.kind != ReportBlock::Kind::Picture; });
+        }
         if (ReportBlock ranges =
                 allRangesTable(front.records, front.dated, full_ ? SIZE_MAX : kRangesOnPage, language_);
             !ranges.rows.empty()) {
@@ -263,7 +269,7 @@ private:
 
         // Page 1 is only sure to have the steps of the first few incidents.
         const Repair& fix = incident.fix.repair;
-        if (incident.told.index >= FrontPage::kMaxIncidents && !fix.how.empty()) {
+        if (incident.told.index >= ReportAnswer::kMostProblems && !fix.how.empty()) {
             pairs({{sentence(TR("Fix")), fix.how}});
             if (!fix.loses.empty()) {
                 pairs({{sentence(TR("Cost of the fix")), fix.loses}});

@@ -9,7 +9,4 @@ namespace core {
 /// The whole report in one language. Local paths are hidden unless the report shows them.
 std::vector<ReportBlock> blocksOf(const Report& report, const ReportLanguage& language);
 
-/// The content of page 1. Defined in report_summary.cpp.
-FrontPage frontPageOf(const Report& report, const Translate& translate);
-
 } // namespace core

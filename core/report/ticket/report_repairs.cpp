@@ -7,6 +7,7 @@
 
 #include "core/change/change_store.h"
 #include "core/change/plan.h"
+#include "core/diagnosis/answer/lead.h"
 #include "core/diagnosis/check_case/assess.h"
 #include "core/io/disk_file.h"
 #include "core/io/overlay.h"
@@ -98,7 +99,8 @@ void forgetAcceptedLoss(Case& subject, const Journal& repair, const RunContext& 
 }
 
 /// Nothing unless the repair could still be undone, which shows that its files and backups are as it left them.
-std::optional<Problem> problemBefore(const Journal& repair, const std::string& journalPath, const ReportInput& input)
+std::optional<FormerVerdict> problemBefore(const Journal& repair, const std::string& journalPath,
+                                           const ReportInput& input)
 {
     const Result<ChangeOutlook> outlook = outlookOf(journalPath, input.context);
     const bool canBeUndone = outlook && !outlook.value().undo; // `undo` is the reason against it
@@ -122,7 +124,10 @@ std::optional<Problem> problemBefore(const Journal& repair, const std::string& j
     }
 
     const Assessment before = assess(reverted, input.options.check, input.context);
-    return before.error ? std::nullopt : std::optional(before.verdict.problem);
+    if (before.error) {
+        return std::nullopt;
+    }
+    return FormerVerdict{before.verdict.problem, leadOf(before).headline.text.whole()};
 }
 
 /// The changes made to the report's log directories, newest first, without those that were undone or concern other

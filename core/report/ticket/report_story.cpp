@@ -48,8 +48,8 @@ struct RepairedReplica {
 
 class StoryTeller {
 public:
-    StoryTeller(FrontPage& page, const Report& report)
-        : page_(page)
+    StoryTeller(ReportAnswer& answer, const Report& report)
+        : answer_(answer)
         , report_(report)
     {
         // `report.repairs` is sorted newest first.
@@ -63,7 +63,7 @@ public:
         }
     }
 
-    void tell(const Translate& translate)
+    void tell()
     {
         // `beforeRepair` is the verdict on the files before the last repair, and has a severity if they had a problem.
         // It shows the repairs that change no records, such as a rebuilt index.
@@ -80,7 +80,7 @@ public:
         // A problem that is still there remains the subject of the page.
         if (needsFurtherWork()) {
             if (isOfCopy_) {
-                page_.outlook.insert(page_.outlook.begin(), sentence(kOnlyCopyWasRepaired));
+                answer_.remarks.insert(answer_.remarks.begin(), sentence(kOnlyCopyWasRepaired));
             }
             return;
         }
@@ -91,7 +91,7 @@ public:
         } else {
             addHeadlineWithoutAllClear();
         }
-        addHappened(translate);
+        addHappened();
         addPicture();
         addWhatRemains();
     }
@@ -251,8 +251,8 @@ private:
 
     void addRecords()
     {
-        page_.dated = givenUp_;
-        std::ranges::copy(damaged_, std::back_inserter(page_.dated));
+        answer_.dated = givenUp_;
+        std::ranges::copy(damaged_, std::back_inserter(answer_.dated));
         if (givenUp_.empty()) {
             return;
         }
@@ -262,19 +262,20 @@ private:
             AffectedEntry entry = partition.entries.front();
             entry.written = timesOf(equalSpan(givenUp_, partition.name, &DamagedRecords::partition));
             total += entry.records();
-            const auto known = std::ranges::find(page_.records, partition.name, &PartitionRecords::name);
-            PartitionRecords& records =
-                known != page_.records.end() ? *known : page_.records.emplace_back(PartitionRecords{{partition.name}});
+            const auto known = std::ranges::find(answer_.records, partition.name, &PartitionRecords::name);
+            PartitionRecords& records = known != answer_.records.end()
+                                            ? *known
+                                            : answer_.records.emplace_back(PartitionRecords{{partition.name}});
             records.add(std::move(entry));
         }
 
         // The figure of the headline belongs to the problem, while there is one.
         if (needsFurtherWork()) {
-            page_.outlook.push_back(
+            answer_.remarks.push_back(
                 sentence(TR("In addition, an earlier repair recorded the loss of %1."), {recordsPhrase(total)}));
         } else {
-            page_.loss = permanentLossSentence(total);
-            page_.style = "loss";
+            answer_.story.loss = permanentLossSentence(total);
+            answer_.headline.colour = Severity::Loss;
         }
     }
 
@@ -293,21 +294,22 @@ private:
     /// Neither the colour nor the next startup of the repaired files holds for the broker.
     void addHeadlineOfCopy()
     {
-        page_.headline = sentence(kOnlyCopyWasRepaired);
-        page_.outlook.clear();
+        answer_.headline.text = {sentence(kOnlyCopyWasRepaired)};
+        answer_.remarks.clear();
         if (givenUp_.empty()) {
-            page_.style = severityName(Severity::Degraded);
+            answer_.headline.colour = Severity::Degraded;
         }
     }
 
     /// The archive that closes a ticket rarely has all segments. The journals still show that a repair was made.
     void addHeadlineWithoutAllClear()
     {
-        page_.outlook.insert(page_.outlook.begin(), page_.headline);
-        page_.headline = sentence(TR("A repair was made."));
+        answer_.remarks.insert(answer_.remarks.begin(), answer_.headline.text.lead);
+        answer_.headline.text = {sentence(TR("A repair was made."))};
         if (const std::set<std::string> names = partitions(); !names.empty()) {
-            page_.headline = sentence(TR("A repair was made in %1."),
-                                      {ownTopicsFirstPhrase({names.begin(), names.end()}, kMostDrawnPartitions)});
+            answer_.headline.text = {
+                sentence(TR("A repair was made in %1."),
+                         {ownTopicsFirstPhrase({names.begin(), names.end()}, kMostDrawnPartitions)})};
         }
     }
 
@@ -315,32 +317,32 @@ private:
     {
         const std::set<std::string> names = partitions();
         if (names.empty()) {
-            page_.headline = sentence(TR("The files are repaired."));
+            answer_.headline.text = {sentence(TR("The files are repaired."))};
         } else if (names.size() == 1) {
-            page_.headline = sentence(TR("Partition %1 is repaired."), {arg::path(*names.begin())});
+            answer_.headline.text = {sentence(TR("Partition %1 is repaired."), {arg::path(*names.begin())})};
         } else {
-            page_.headline = sentence(TR("%1 partitions are repaired."), {cell::count(names.size())});
+            answer_.headline.text = {sentence(TR("%1 partitions are repaired."), {cell::count(names.size())})};
         }
 
         // The outlook now opens with what the repair kept. The next startup is left to a step of addWhatRemains().
-        std::vector<Text> later = std::exchange(page_.outlook, {});
+        std::vector<Text> later = std::exchange(answer_.remarks, {});
         std::erase(later, report_.verdict.startup.sentence);
         if (givenUp_.empty()) {
             const bool gaveUpOffsets =
                 std::ranges::any_of(report_.repairs, [](const Journal& each) { return !each.gaps.empty(); });
             if (!gaveUpOffsets && !hasFollowUpOfLoss(*report_.assessment)) {
-                page_.outlook = {sentence(TR("The repair discarded no records."))};
+                answer_.remarks = {sentence(TR("The repair discarded no records."))};
             }
         } else if (const Account& account = report_.assessment->accounts.front().account;
                    report_.partitions.size() == 1 && account.onlyRecords) {
-            page_.outlook = {{{TR_N("The other %n records in the partition are readable."),
-                               "The other record in the partition is readable."},
-                              {},
-                              account.count(OffsetState::Readable)}};
+            answer_.remarks = {{{TR_N("The other %n records in the partition are readable."),
+                                 "The other record in the partition is readable."},
+                                {},
+                                account.count(OffsetState::Readable)}};
         } else {
-            page_.outlook = {sentence(TR("All other records are readable."))};
+            answer_.remarks = {sentence(TR("All other records are readable."))};
         }
-        std::ranges::copy(later, std::back_inserter(page_.outlook));
+        std::ranges::copy(later, std::back_inserter(answer_.remarks));
     }
 
     Text brokersOf(std::vector<std::int32_t> nodes) const
@@ -368,7 +370,7 @@ private:
     }
 
     /// Tells the first few places that were damaged before the repairs, or else the verdict before the last one.
-    void addHappened(const Translate& translate)
+    void addHappened()
     {
         constexpr std::size_t kMostEvents = 4;
         std::size_t places = 0;
@@ -383,25 +385,26 @@ private:
                     range.offsets.to = all[i + 1].to;
                 }
                 if (isDamage(range.state) && places++ < kMostEvents) {
-                    page_.happened.push_back(eventOf(replica, range, finding));
+                    answer_.story.happened.push_back(eventOf(replica, range, finding));
                 }
             }
         }
 
         if (places > 0) {
-            page_.story = {{TR_N("The logs of %1 had damage in %n places."), "The log of %1 had damage in %n place."},
-                           {brokersWhere(wasDamaged)},
-                           static_cast<std::int64_t>(places)};
+            answer_.story.found = {
+                {TR_N("The logs of %1 had damage in %n places."), "The log of %1 had damage in %n place."},
+                {brokersWhere(wasDamaged)},
+                static_cast<std::int64_t>(places)};
             if (places > kMostEvents) {
-                page_.story = sentence(TR("%1 The first ones are listed here."), {page_.story});
+                answer_.story.found = sentence(TR("%1 The first ones are listed here."), {answer_.story.found});
             }
         } else if (report_.beforeRepair && report_.beforeRepair->severity) {
-            page_.story = sentence(TR("Before the last repair: %1"), {sentenceOf(*report_.beforeRepair, translate)});
+            answer_.story.found = sentence(TR("Before the last repair: %1"), {report_.beforeRepair->headline});
         }
     }
 
-    FrontPage::Event eventOf(const RepairedReplica& replica, const AccountRange& range,
-                             const std::string& finding) const
+    RepairStory::Event eventOf(const RepairedReplica& replica, const AccountRange& range,
+                               const std::string& finding) const
     {
         const bool missing = range.state == OffsetState::Missing;
         const CheckInfo* const cause = findCheck(finding);
@@ -435,7 +438,7 @@ private:
     {
         const auto add = [this](OffsetState mark, const char* lead, RecordCount count, const char* rest) {
             if (count.count() > 0) {
-                page_.done.push_back({mark, sentence(lead, {recordsPhrase(count)}), sentence(rest)});
+                answer_.story.done.push_back({mark, sentence(lead, {recordsPhrase(count)}), sentence(rest)});
             }
         };
         add(OffsetState::Readable, TR("The repair restored %1 by correcting the corrupt data."),
@@ -446,19 +449,20 @@ private:
         const bool wereDamaged =
             std::ranges::all_of(givenUp_, [](const DamagedRecords& each) { return isDamage(each.state); });
         if (!givenUp_.empty()) {
-            page_.done.push_back({OffsetState::GivenUp, acceptedLossSentence(givenUp_),
-                                  sentence(wereDamaged ? TR("No intact copy of these records was provided.")
-                                                       : TR("The removed data is in the backup."))});
+            answer_.story.done.push_back({OffsetState::GivenUp, acceptedLossSentence(givenUp_),
+                                          sentence(wereDamaged ? TR("No intact copy of these records was provided.")
+                                                               : TR("The removed data is in the backup."))});
         }
 
         // A repair that neither recovered nor gave up records, such as a rebuilt index, is told by its files.
-        if (page_.done.empty()) {
-            page_.done.push_back({OffsetState::Readable,
-                                  {{TR_N("%n files were repaired."), "%n file was repaired."}, {}, std::ssize(files_)},
-                                  sentence(TR("The originals are in the backup."))});
+        if (answer_.story.done.empty()) {
+            answer_.story.done.push_back(
+                {OffsetState::Readable,
+                 {{TR_N("%n files were repaired."), "%n file was repaired."}, {}, std::ssize(files_)},
+                 sentence(TR("The originals are in the backup."))});
         }
         if (report_.verdict.problem.rating == Rating::Healthy) {
-            page_.done.push_back(
+            answer_.story.done.push_back(
                 {OffsetState::Readable, sentence(TR("The files were checked again.")),
                  sentence(isOfCopy_ ? TR("No problems remain in the copy.") : TR("No problems remain."))});
         }
@@ -476,20 +480,21 @@ private:
         }
 
         // This picture replaces that of the present state, and has its own sums.
-        for (PartitionRecords& partition : page_.records) {
+        for (PartitionRecords& partition : answer_.records) {
             partition.lanes.clear();
             partition.intact.reset();
         }
 
         const RepairedReplica& replica = worst->second;
-        page_.pictured = english(arg::path(replica.now->name));
-        page_.accounts = {{*replica.before},
-                          {withLostEnd(replica.now->account, replica.lostEnds), replica.corrected | replica.copied}};
+        answer_.story.pictured = english(arg::path(replica.now->name));
+        answer_.story.accounts = {
+            {*replica.before},
+            {withLostEnd(replica.now->account, replica.lostEnds), replica.corrected | replica.copied}};
         for (const char* const name : {TR("Before"), TR("After")}) {
             // The page had no picture yet, so the number of rows so far is the index of this row's account.
-            const Account& account = page_.accounts[page_.replicas.size()].account;
-            page_.replicas.push_back({sentence(name), account.logStart().value, account.end().value});
-            paintAccount(page_.replicas.back(), account);
+            const Account& account = answer_.story.accounts[answer_.story.replicas.size()].account;
+            answer_.story.replicas.push_back({sentence(name), account.logStart().value, account.end().value});
+            paintAccount(answer_.story.replicas.back(), account);
         }
     }
 
@@ -500,7 +505,7 @@ private:
         addCauseStep();
     }
 
-    void addStep(Text text) { page_.steps.emplace_back(Action{.advice = std::move(text)}); }
+    void addStep(Text text) { answer_.steps.emplace_back(Action{.advice = std::move(text)}); }
 
     void addStartStep()
     {
@@ -540,11 +545,13 @@ private:
 
     void addCauseStep()
     {
-        if (page_.happened.empty()) {
+        if (answer_.story.happened.empty()) {
             return;
         }
-        const bool corrupt = std::ranges::count(page_.happened, OffsetState::Corrupt, &FrontPage::Event::mark) > 0;
-        const bool missing = std::ranges::count(page_.happened, OffsetState::Missing, &FrontPage::Event::mark) > 0;
+        const bool corrupt =
+            std::ranges::count(answer_.story.happened, OffsetState::Corrupt, &RepairStory::Event::mark) > 0;
+        const bool missing =
+            std::ranges::count(answer_.story.happened, OffsetState::Missing, &RepairStory::Event::mark) > 0;
         const char* advice = TR("Find out what removed the records from %1.");
         if (corrupt && missing) {
             advice = TR("Have the disks of %1 checked. Also find out what removed the missing records.");
@@ -554,7 +561,7 @@ private:
         addStep(sentence(advice, {brokersWhere(wasDamaged)}));
     }
 
-    FrontPage& page_;
+    ReportAnswer& answer_;
     const Report& report_;
     const bool isOfCopy_ = std::ranges::any_of(report_.logDirs, &ReportLogDir::isRepairedCopy);
     std::vector<DamagedRecords> damaged_ =
@@ -568,11 +575,11 @@ private:
 
 } // namespace
 
-void addStory(FrontPage& page, const Report& report, const Translate& translate)
+void addStory(ReportAnswer& answer, const Report& report)
 {
-    StoryTeller(page, report).tell(translate);
-    if (!page.done.empty()) {
-        addPastRepairs(page, *report.assessment);
+    StoryTeller(answer, report).tell();
+    if (!answer.story.done.empty()) {
+        addPastRepairs(answer, *report.assessment);
     }
 }
 

@@ -6,6 +6,6 @@
 namespace core {
 
 /// With the heading. Empty if there is nothing to do.
-std::vector<ReportBlock> stepsBlocks(const FrontPage& page, const ReportLanguage& language);
+std::vector<ReportBlock> stepsBlocks(const ReportAnswer& answer, const ReportLanguage& language);
 
 } // namespace core

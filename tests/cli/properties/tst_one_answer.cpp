@@ -12,6 +12,7 @@
 
 #include "core/base/pieces.h"
 #include "core/case/open_case.h"
+#include "core/diagnosis/answer/lead.h"
 #include "core/diagnosis/check_case/assess.h"
 #include "core/storage/open/open_input.h"
 #include "tests/cli/scratch_copy.h"
@@ -128,6 +129,24 @@ bool failsWithoutLoss(const Json& preview, const Json& check)
 }
 
 } // namespace
+
+/// The rows add up, and a headline that sums them up has that figure.
+static void verifyTable(const Json& verdict, bool isHeadlineTotal)
+{
+    const Json& table = verdict.at("table");
+    for (const char* const column : {"lost", "atRisk"}) {
+        for (const char* const part : {"certain", "possible"}) {
+            std::int64_t sum = 0;
+            for (const Json& row : table.at("rows")) {
+                sum += row.at(column).at(part).get<std::int64_t>();
+            }
+            QCOMPARE(table.at(column).at(part).get<std::int64_t>(), sum);
+        }
+    }
+    const Json& lost = table.at("lost");
+    const std::string figure = lost.at(lost.at("certain") > 0 ? "certain" : "possible").dump() + " record";
+    QVERIFY2(!isHeadlineTotal || test::mentions(verdict.at("sentence"), figure), verdict.dump().c_str());
+}
 
 class TestOneAnswer : public QObject {
     Q_OBJECT
@@ -368,8 +387,8 @@ private Q_SLOTS:
         for (const bool given : {false, true}) {
             const core::StartOptions options{
                 .settings = {.releaseSource = given ? core::SettingSource::Given : core::SettingSource::Default}};
-            const core::Verdict verdict =
-                core::assess(caseAt({folder.toStdString()}).assuming(options), {}, {}).verdict;
+            const core::Assessment assessed = core::assess(caseAt({folder.toStdString()}).assuming(options), {}, {});
+            const core::Verdict& verdict = assessed.verdict;
             std::vector<std::string> args{"check", folder.toStdString(), "--json"};
             if (given) {
                 args.insert(args.end(), {"--release", "4.4.0"});
@@ -385,7 +404,16 @@ private Q_SLOTS:
             QCOMPARE(verdict.problem.rating < core::Rating::Healthy, bad);
             const Json& told = result.at("verdict");
             QCOMPARE(told.at("severity").dump(), bad ? result.at("findings").at(0).at("severity").dump() : "null");
-            QCOMPARE(told.at("sentence").get<std::string>(), english(core::sentenceOf(verdict.problem)));
+
+            // The steps can still put a question in the place of a title, but they change no total.
+            const core::Headline headline = core::leadOf(assessed).headline;
+            const std::string sentence = told.at("sentence");
+            QVERIFY(bad || sentence == english(core::sentenceOf(verdict.problem)));
+            QVERIFY(!bad || sentence.starts_with(result.at("incidents").at(0).at("title").get<std::string>()) ||
+                    sentence == english(headline.text.whole()));
+            if (told.contains("table")) {
+                verifyTable(told, headline.isTotal);
+            }
             QVERIFY(!bad || !told.at("sentence").get<std::string>().starts_with("No problems"));
             QVERIFY(verdict.startup.rating >= std::min(verdict.problem.rating, core::Rating::Healthy));
             if (told.at("start").at("outcome") == "will-not-start" || told.at("start").at("outcome") == "dir-offline") {

@@ -91,7 +91,7 @@ bool tableAddsUp(const LawAnswers& answers, const QString& report)
         unshown -= row.captured(1).toLongLong();
     }
 
-    const auto others = firstMatchIn(report, uR"(The other (\d+) records are intact)"_s);
+    const auto others = firstMatchIn(report, uR"(The other (\d+) of the partition's)"_s);
     if (unshown != 0 || !others.hasMatch()) {
         return unshown == 0;
     }

@@ -177,8 +177,8 @@ private Q_SLOTS:
             std::size_t at = 0;
             for (const char* const part :
                  {"\"lacked 8500 8799\"", merged ? ">≤300 missing<" : ">300 corrupt<", "\"lacked 8700 8799\"",
-                  "\"discardable 8500 8699\"", merged ? ">≤300 at risk<" : ">300 at risk<", "8500–8799",
-                  merged ? "tar -cf" : "Saved by the repair", "seglens repair "}) {
+                  "\"discardable 8500 8699\"", ">300 at risk<", "8500–8799", merged ? "tar -cf" : "Saved by the repair",
+                  "seglens repair "}) {
                 at = page.find(part, at);
                 QVERIFY2(at != std::string::npos, (std::string(name) + part).c_str());
             }
@@ -231,7 +231,7 @@ private Q_SLOTS:
     void aLossOfAnotherPartitionNamesIt()
     {
         const std::string page = TicketCase(test::fixture("account/old-segments-deleted-spread")).report("r.md");
-        for (const char* const words : {"The records of users-0 below offset 2040 are missing", "Offsets: users-0: "}) {
+        for (const char* const words : {"In addition, up to 2,040 records in users-0 are lost", "Offsets: users-0: "}) {
             QVERIFY2(test::mentions(page, words), page.c_str());
         }
     }
@@ -355,7 +355,7 @@ private Q_SLOTS:
             }
         };
         verifySays(copy.report("r.md"),
-                   {"**Offsets 7812 to 9377 of orders-0 are missing", "batchLength", "5169", "1073"});
+                   {"**1,667 records in orders-0 are lost unless you have a copy.", "batchLength", "5169", "1073"});
         QCOMPARE(copy.execute("seglens repair " + copy.logs + " --accept-loss").exitCode, 0);
         verifySays(copy.report("r.md", {"--length", "short"}),
                    {"**Partition orders-0 is repaired. 1,667 records are permanently lost.** The other 9,934 records",

@@ -42,7 +42,7 @@ Judged judge(const std::shared_ptr<const core::Directory>& logDir, core::CheckOp
     const core::Assessment checked = test::assessed({logDir}, options, events);
     judged.findings = core::findingsJson(checked.findings, {});
     core::JsonWriter verdict(judged.verdict);
-    core::writeVerdict(verdict, checked.verdict);
+    core::writeVerdict(verdict, checked);
     judged.records = checked.scanned.records;
     return judged;
 }

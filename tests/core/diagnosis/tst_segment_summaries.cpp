@@ -128,7 +128,7 @@ std::string checkOf(const std::string& logDir, const core::Settings& settings, c
     std::string all = core::findingsJson(result.findings, {});
     all += fmt::format("\n{} {} {}", result.scanned.bytes, result.scanned.batches, result.scanned.records);
     core::JsonWriter verdict(all);
-    core::writeVerdict(verdict, result.verdict);
+    core::writeVerdict(verdict, result);
     for (const core::Step& step : result.steps) {
         all += '\n' + core::english(step.text) + core::english(step.loses);
     }

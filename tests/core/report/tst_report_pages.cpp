@@ -276,12 +276,14 @@ void TestReportPages::stepsOfSeveralIncidentsAreOneSafeList()
     const auto step = [](const char* text, core::StepSpec::Kind kind, std::size_t incident) {
         return core::Step({.advice = core::sentence(text), .kind = kind, .partition = "a-0", .incidents = {incident}});
     };
-    core::FrontPage page{.steps = {step("stop", core::StepSpec::Stop, 0), step("one", core::StepSpec::Own, 0),
-                                   step("unlisted", core::StepSpec::Own, 4), step("two", core::StepSpec::Repair, 4),
-                                   step("check", core::StepSpec::Check, 0)}};
-    page.incidents.resize(5);
+    core::ReportAnswer page;
+    page.steps = {step("stop", core::StepSpec::Stop, 0), step("one", core::StepSpec::Own, 0),
+                  step("unlisted", core::StepSpec::Own, 4), step("two", core::StepSpec::Repair, 4),
+                  step("check", core::StepSpec::Check, 0)};
+    const core::CaseIncident problem;
+    page.problems.assign(5, &problem);
     std::string steps;
-    for (const core::ReportBlock& block : core::frontBlocks(page, {}, {})) {
+    for (const core::ReportBlock& block : core::frontBlocks({}, page, {}, {})) {
         steps += block.kind == core::ReportBlock::Kind::Step ? block.badge + block.text + block.rows[0][2] + " " : "";
     }
     QCOMPARE(steps, "1stop 2onea-0 3unlisteda-0 4two 5check ");

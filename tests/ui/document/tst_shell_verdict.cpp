@@ -2,6 +2,7 @@
 
 #include <QtTest>
 
+#include "core/base/paragraph.h"
 #include "core/diagnosis/answer_types/repair_command.h"
 #include "core/diagnosis/incidents/recommendation.h"
 #include "ui/document/verdict_words.h"
@@ -172,13 +173,15 @@ void TestShellVerdict::theButtonFollowsTheSteps()
     const std::vector findings{rebuildable("a.index")};
     const core::Step stop({.advice = core::sentence("Keep the broker stopped."), .kind = core::StepSpec::Stop});
     const core::Step repair({.kind = core::StepSpec::Repair, .repair = std::make_shared<core::RepairRequest>()});
-    const core::Step hold({.advice = core::sentence("Check everything. Then decide."), .kind = core::StepSpec::Hold});
+    const core::Step hold(
+        {.advice = core::followedBy(core::sentence("Check everything."), core::sentence("Then decide.")),
+         .kind = core::StepSpec::Hold});
     QCOMPARE(words(findings, false, false, {stop, repair}).button, Button::Plan);
     QCOMPARE(words(findings, false, false, {stop, repair}).adviceText, QString());
     QCOMPARE(words(findings, true, false, {stop, repair}).button, Button::None);
     QCOMPARE(words(findings, false, true, {stop, repair}).button, Button::None); // a broker holds the directory
     QCOMPARE(words(findings, false, false, {stop, hold}).button, Button::ShowFix);
-    QCOMPARE(words(findings, false, false, {stop, hold}).adviceText, u"Check everything"_s);
+    QCOMPARE(words(findings, false, false, {stop, hold}).adviceText, u"Check everything."_s);
 }
 
 void TestShellVerdict::endedEarly()

@@ -15,6 +15,7 @@
 #include "core/diagnosis/answer_types/step_command.h"
 #include "core/remedy/steps/command_lines/unverified_export.h"
 #include "core/report/ticket/finding_list.h"
+#include "core/report/ticket/printed_scale.h"
 #include "core/report/ticket/report_page.h"
 #include "core/report/ticket/report_timeline.h"
 #include "tests/cli/cli_run.h"
@@ -246,9 +247,10 @@ void TestReportDialog::pageOneFitsOneSheet()
             const core::ReportLanguage language = reportLanguage(code);
             std::vector<core::ReportBlock> blocks = core::blocksOf(report.value(), language);
             blocks.resize(core::frontSize(blocks)); // the commands of earlier repairs follow page 1
-            const bool mayGiveStepsTheirOwnSheet = report.value().assessment->steps.size() > 8 || name == kTwoClusters;
-            if (mayGiveStepsTheirOwnSheet) {
-                blocks.resize(core::sizeBeforeSteps(blocks));
+            const bool mayContinueStepsOnNextSheet =
+                report.value().assessment->steps.size() > 8 || name == kTwoClusters;
+            if (mayContinueStepsOnNextSheet) {
+                blocks.resize(core::sizeOfFirstSheet(blocks));
             }
             if (ReportPages(blocks, language).count() != 1) {
                 tooLong += name + " in " + code.toStdString() + "; ";

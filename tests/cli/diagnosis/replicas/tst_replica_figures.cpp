@@ -103,7 +103,7 @@ private Q_SLOTS:
         }
         const std::string answer = StepBench::run("check cluster").out;
         QVERIFY2(mentions(answer, "Up to 280 records of comp-0 are lost on all replicas"), answer.c_str());
-        QVERIFY2(mentions(answer, ".log  up to 280 records"), answer.c_str());
+        QVERIFY2(mentions(answer, "  up to 280  ") && mentions(answer, "  up to 560"), answer.c_str());
     }
 
     /// Broker 1 stopped first, so its own metadata has broker 2 as the last in-sync replica of only one partition.

@@ -1,0 +1,21 @@
+#pragma once
+// A time in UTC to the minute, as the arguments of a sentence.
+
+#include <optional>
+
+#include "core/base/text.h"
+
+namespace core {
+
+enum class Rounding : std::uint8_t { Down, Up };
+
+struct DateAndMinute {
+    TextArg date;   // "2026-12-28"
+    TextArg minute; // "12:13"
+};
+
+/// Returns nothing for a timestamp that is no plausible date. Kafka writes -1 for "no timestamp", and producers can set
+/// any value, such as 0.
+std::optional<DateAndMinute> dateAndMinuteOf(std::optional<TimestampMs> time, Rounding rounding);
+
+} // namespace core

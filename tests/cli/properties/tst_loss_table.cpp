@@ -1,0 +1,205 @@
+// The headline, the table and the steps have one figure for a loss. Logs that a real broker wrote get faults at random,
+// and what these destroy is counted from the batch headers.
+
+#include <QRegularExpression>
+#include <QTest>
+
+#include <algorithm>
+#include <map>
+#include <random>
+
+#include "core/format/batch.h"
+#include "core/report/text/readable.h"
+#include "tests/cli/case_steps.h"
+#include "tests/cli/scratch_copy.h"
+#include "tests/support/damage.h"
+
+using test::Json;
+using test::mentions;
+using test::StepBench;
+
+namespace {
+
+using RecordsByPartition = std::map<std::string, std::int64_t>;
+
+std::vector<core::BatchHeader> batchHeadersOf(const test::ByteVector& log)
+{
+    std::vector<core::BatchHeader> batches;
+    for (auto next = core::batchAt(log, 0); next; next = core::batchAt(log, next->end())) {
+        batches.push_back(*next);
+    }
+    return batches;
+}
+
+/// Harms one batch that has others on both sides. Returns how many records no repair can bring back.
+std::int64_t harmOneBatch(const std::string& path, std::mt19937& random)
+{
+    test::ByteVector log = test::readFile(path);
+    const std::vector<core::BatchHeader> batches = batchHeadersOf(log);
+    const core::BatchHeader& batch = batches.at(1 + random() % (batches.size() - 2));
+    const auto pos = static_cast<std::size_t>(batch.pos.value);
+    const std::size_t lastByte = batch.end() - 1;
+
+    std::int64_t destroyed = batch.count;
+    switch (random() % 4) {
+    case 0:
+        test::zeroRange(log, pos, batch.size);
+        break;
+    case 1:
+        test::removeRange(log, pos, batch.size);
+        break;
+    case 2:
+        log.at(lastByte) ^= std::byte{0xFF};
+        log.at(lastByte - 3) ^= std::byte{0x5A};
+        break;
+    default:
+        test::flipBit(log, lastByte - 2);
+        destroyed = 0;
+    }
+    test::writeFile(path, log);
+    return destroyed;
+}
+
+RecordsByPartition harmPartitions(std::uint32_t seed)
+{
+    test::copyTree(test::fixture("known/record-shapes") + "/data", "data");
+    StepBench::run("repair data --lossless --yes --backup backup"); // writes the indexes
+
+    std::vector<std::string> names{"short-json-0", "short-lines-0", "short-binary-0", "long-json-0", "long-lines-0",
+                                   "gzip-json-0",  "zstd-json-0",   "mixed-lines-0",  "same-value-0"};
+    std::mt19937 random(seed);
+    RecordsByPartition destroyed;
+    for (std::size_t faults = 2 + random() % 5; destroyed.size() < faults;) {
+        const std::string& name = names.at(random() % names.size());
+        if (!destroyed.contains(name)) {
+            destroyed[name] = harmOneBatch("data/" + name + "/00000000000000000000.log", random);
+        }
+    }
+    return destroyed;
+}
+
+/// What the printed repairs accept to lose.
+RecordsByPartition lossOfSteps(const std::string& answer)
+{
+    RecordsByPartition lost;
+    const QRegularExpression range(QStringLiteral(R"([ ,]([a-z-]+-0):(\d+)-(\d+))"));
+    for (const QRegularExpressionMatch& each : range.globalMatch(QString::fromStdString(answer))) {
+        lost[each.captured(1).toStdString()] += each.captured(3).toLongLong() - each.captured(2).toLongLong() + 1;
+    }
+    return lost;
+}
+
+std::string inTicket(const std::string& name)
+{
+    return test::fixture("ticket/" + name) + '/' + name;
+}
+
+} // namespace
+
+class TestLossTable : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void theTotalIsWhatTheFaultsDestroyed_data()
+    {
+        QTest::addColumn<int>("seed");
+        const int seeds = qEnvironmentVariableIsSet("SEGLENS_FULL") ? 300 : 12;
+        for (int seed = 1; seed <= seeds; ++seed) {
+            QTest::addRow("%d", seed) << seed;
+        }
+    }
+
+    void theTotalIsWhatTheFaultsDestroyed()
+    {
+        QFETCH(int, seed);
+        const StepBench bench;
+        const RecordsByPartition destroyed = harmPartitions(static_cast<std::uint32_t>(seed));
+        const Json verdict = StepBench::run("check data --json").json().at("verdict");
+        const Json& table = verdict.at("table");
+        const std::string answer = StepBench::run("check data").out;
+        const RecordsByPartition ofSteps = lossOfSteps(answer);
+
+        std::int64_t certain = 0;
+        std::int64_t possible = 0;
+        RecordsByPartition unlisted = destroyed;
+        for (const Json& row : table.at("rows")) {
+            const std::string partition = row.at("partition");
+            const std::int64_t least = row.at("lost").at("certain");
+            const std::int64_t most = least + row.at("lost").at("possible").get<std::int64_t>();
+            QVERIFY2(least <= unlisted[partition] && unlisted[partition] <= most, row.dump().c_str());
+            QVERIFY2(!ofSteps.contains(partition) || ofSteps.at(partition) == most, answer.c_str());
+            unlisted[partition] = 0;
+            certain += least;
+            possible += most - least;
+        }
+        QVERIFY2(std::ranges::all_of(unlisted, [](const auto& each) { return each.second == 0; }), answer.c_str());
+        QCOMPARE(table.at("lost").at("certain").get<std::int64_t>(), certain);
+        QCOMPARE(table.at("lost").at("possible").get<std::int64_t>(), possible);
+
+        // JSON has the figure without separators.
+        const std::int64_t figure = certain > 0 ? certain : possible;
+        const std::string grouped = core::readableCount(static_cast<std::uint64_t>(figure));
+        const QString page = QString::fromStdString(StepBench::run("report data -o - --length short").out);
+        const std::size_t headlineEnd = answer.find("\n  Partition ");
+        QVERIFY2(headlineEnd != std::string::npos, answer.c_str());
+        const auto losesRecords = [](const Json& row) {
+            return row.at("lost").at("certain") > 0 || row.at("lost").at("possible") > 0;
+        };
+        if (std::ranges::count_if(table.at("rows"), losesRecords) > 1) { // otherwise the title may name the offsets
+            QVERIFY2(mentions(verdict.at("sentence"), std::to_string(figure) + " record"), verdict.dump().c_str());
+            QVERIFY2(mentions(answer.substr(0, headlineEnd), grouped + " record"), answer.c_str());
+            QVERIFY2(page.section(QStringLiteral("\n## "), 0, 0).contains(QString::fromStdString(grouped + " record")),
+                     qPrintable(page));
+            QVERIFY2(page.section(QStringLiteral("| Total |"), 1)
+                         .section(u'|', 1, 1)
+                         .contains(QString::fromStdString(grouped)),
+                     qPrintable(page));
+        }
+    }
+
+    /// A segment of orders-1 ends at offset 2,532 of 7,188, and a page has overwritten 300 records of app-logs-0.
+    void theLargerLossComesFirst()
+    {
+        const std::string answer = test::runCli({"check", inTicket("headline-not-the-total")}).out;
+        QVERIFY2(mentions(answer, "DATA LOSS  4,956 records in 2 partitions are lost unless you have a copy.\n"),
+                 answer.c_str());
+        QVERIFY2(answer.find("  orders-1    Segment 0 is cut short") < answer.find("  app-logs-0  "), answer.c_str());
+    }
+
+    /// The index shows 20 destroyed offsets. Nothing shows the others that the power cut has cost.
+    void aLossByACrashLeadsAsALowerBound()
+    {
+        const std::string answer = test::runCli({"check", inTicket("power-cut-one-broker")}).out;
+        QVERIFY2(mentions(answer, "\n\nDATA LOSS  At least 20 records in orders-1 are lost unless you have a copy. Any "
+                                  "partition that was being written can have lost its end.\n"),
+                 answer.c_str());
+    }
+
+    /// The group had committed 3,000 when log recovery truncated the log to 2,560. It ends at 2,710 in `data`, and at
+    /// 3,160 in `later`.
+    void aTruncationStaysALossWhileAGroupCanSkipRecords()
+    {
+        const std::string root = inTicket("out-of-range-after-node-crash");
+        for (const std::vector<std::string>& words :
+             {std::vector<std::string>{"check", root + "/data", root + "/server.log", "--source", "live-copy"},
+              std::vector<std::string>{"check", root + "/later"}}) {
+            const std::string answer = test::runCli(words).out;
+            QVERIFY2(mentions(answer, "DATA LOSS  snuba-generic-metrics-0 has lost at least 440 records"),
+                     answer.c_str());
+            QVERIFY2(mentions(answer, "--to-offset 2560"), answer.c_str());
+        }
+    }
+
+    /// One batch of 20 records has rotted on the leader, while all three brokers were being written to.
+    void aMergeCountsOnlyTheCorruptBatch()
+    {
+        const std::string root = inTicket("live-merge-of-bit-rot");
+        const std::string page = test::runCli({"report", "--from", root + "/kafka-1.jsonl", root + "/kafka-2.jsonl",
+                                               root + "/kafka-3.jsonl", "-o", "-", "--length", "short"})
+                                     .out;
+        QVERIFY2(mentions(page, "on a replica: 20**") && !mentions(page, "Other problems"), page.c_str());
+    }
+};
+
+QTEST_APPLESS_MAIN(TestLossTable)
+#include "tst_loss_table.moc"
