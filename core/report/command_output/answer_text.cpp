@@ -1097,12 +1097,10 @@ private:
         }
     }
 
-    bool fitsOnScreen(const Paragraphs& screen) const
+    bool showsFirstStep(const Paragraphs& screen) const
     {
         const auto steps = std::ranges::find(screen, say(listing_.title()), &Paragraph::text);
-        const bool showsFirstStep =
-            layout_.columns == 0 || heightOf(Paragraphs(screen.begin(), steps)) <= kLinesBeforeSteps;
-        return showsFirstStep && heightOf(screen) <= kScreenLines;
+        return layout_.columns == 0 || heightOf(Paragraphs(screen.begin(), steps)) <= kLinesBeforeSteps;
     }
 
     /// A long table gives up rows, and at last its place, if the answer then fits. With --limit, it has that many.
@@ -1111,12 +1109,20 @@ private:
         if (layout_.limit || answer_.table.partitions <= kFewPartitions) {
             return withProblemsAndTable(std::max<std::uint64_t>(layout_.limit.value_or(0), kMostLossRows));
         }
+
+        // Many steps fit on no screen. The table then only leaves room for the first.
+        std::size_t rowsAboveFirstStep = kFewestTableRows;
         for (const std::size_t rows : {kMostLossRows, kFewPartitions, kFewestTableRows, std::size_t{0}}) {
-            if (Paragraphs screen = withProblemsAndTable(rows); fitsOnScreen(screen)) {
+            Paragraphs screen = withProblemsAndTable(rows);
+            if (!showsFirstStep(screen)) {
+                continue;
+            }
+            if ((layout_.columns == 0 ? screen.size() : heightOf(screen)) <= kScreenLines) {
                 return screen;
             }
+            rowsAboveFirstStep = std::max(rowsAboveFirstStep, rows);
         }
-        return withProblemsAndTable(kFewestTableRows);
+        return withProblemsAndTable(rowsAboveFirstStep);
     }
 
     Paragraphs withProblemsAndTable(std::size_t tableRows) const

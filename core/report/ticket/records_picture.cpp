@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "core/diagnosis/offsets/affected_names.h"
+#include "core/diagnosis/offsets/loss_figures.h"
 #include "core/report/ticket/svg_parts.h"
 
 namespace core {
@@ -75,8 +76,8 @@ struct PaintedRange {
     TextArg count() const { return arg::text(sentence(isExact ? "%1" : "≤%1", {arg::count(offsets.size())})); }
 };
 
-/// The ranges of one replica, worst first.
-std::vector<PaintedRange> paintedRangesOf(const PartitionRecords& records, const ReplicaLane& lane)
+/// The ranges of one replica, worst first. Beside the table of several partitions, what that counts as lost is one.
+std::vector<PaintedRange> paintedRangesOf(const PartitionRecords& records, const ReplicaLane& lane, bool joinsLost)
 {
     std::vector<PaintedRange> ranges;
     OffsetSet painted;
@@ -86,10 +87,22 @@ std::vector<PaintedRange> paintedRangesOf(const PartitionRecords& records, const
         }
         painted = painted | offsets;
     };
+    const auto isCounted = [](const AffectedEntry& each) {
+        return each.bound != CountBound::UpTo && each.count >= each.offsets.size();
+    };
+
+    OffsetSet lost;
+    bool isLostCounted = true;
+    for (const AffectedEntry& each : records.entries) {
+        if (joinsLost && isInFigure(each, LossFigure::GoneOrCorrupt)) {
+            lost = lost | offsetsOnLane(each, lane);
+            isLostCounted = isLostCounted && isCounted(each);
+        }
+    }
+    add(RecordState::Gone, lost, TR("%1 lost"), isLostCounted);
     for (const AffectedEntry& each : records.entries) {
         if (each.state != RecordState::Lacked) {
-            add(each.state, offsetsOnLane(each, lane), lookOfRecords(each.state).label,
-                each.bound != CountBound::UpTo && each.count >= each.offsets.size());
+            add(each.state, offsetsOnLane(each, lane), lookOfRecords(each.state).label, isCounted(each));
         }
     }
 
@@ -234,7 +247,7 @@ private:
         taken_.clear();
         paintLog(lane);
 
-        std::vector<PaintedRange> ranges = paintedRangesOf(records_, lane);
+        std::vector<PaintedRange> ranges = paintedRangesOf(records_, lane, /*joinsLost=*/isOneOfSeveral_);
         ranges.resize(std::min(ranges.size(), kMostPainted));
         const OffsetSpan zoomed = mayZoom ? spanToZoom(ranges) : OffsetSpan();
         paintRanges(ranges, scale_);

@@ -334,8 +334,9 @@ private Q_SLOTS:
     void theTableHasTheTotalOfAllProblems()
     {
         const std::string cluster = ticket("compacted-count");
-        verifyInOrder(report({cluster}), {"**Consumers miss 505 records of prices-0", "| prices-0 (broker 2) |",
-                                          "| orders-1 (broker", "Restored", "| Total |", "up to 4,080"});
+        verifyInOrder(report({cluster}),
+                      {"**Consumers miss 505 records of prices-0", "| prices-0 (broker 2) |", "| orders-1 (broker",
+                       "Restored", "| Total |", "at least 2,060, and up to 2,020 more"});
     }
 
     /// A report that is made on the broker's host must not shorten the host's paths as if they were the author's.

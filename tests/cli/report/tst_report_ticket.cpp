@@ -427,7 +427,10 @@ private Q_SLOTS:
         }
         if (const test::Json after = copy.json("short");
             after["beforeRepair"].is_string() && after["repairs"].size() == 1) {
-            QCOMPARE(after["beforeRepair"].dump(), report["verdict"]["sentence"].dump());
+            // Whoever has repaired has answered the question about a copy, so that is not asked again.
+            const QString asked = QString::fromStdString(report["verdict"]["sentence"].get<std::string>());
+            const QString answered = asked.section(QStringLiteral("? If not, "), -1);
+            QCOMPARE(QString::fromStdString(after["beforeRepair"].get<std::string>()).toLower(), answered.toLower());
         }
     }
 

@@ -3,6 +3,7 @@
 #include <QRegularExpression>
 #include <QTest>
 
+#include "core/diagnosis/answer/lead.h"
 #include "core/storage/open/open_input.h"
 #include "tests/cli/check_answer.h"
 #include "tests/cli/scratch_copy.h"
@@ -83,7 +84,7 @@ private Q_SLOTS:
         if (!check.contains("verdict") || check.at("verdict").at("severity").is_null()) {
             return;
         }
-        const std::string lead = openingWordsOf(check.at("incidents").at(0).at("title"));
+        const std::string lead = openingWordsOf(check.at("verdict").at("sentence"));
 
         QCOMPARE(openingWordsOf(headlineOnTerminal(runCli({"check", path, "--backup", backups}).out)), lead);
 
@@ -99,7 +100,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(shown.isReady() && shown.document().isAssessed(), 120'000);
         const ui::SharedAssessment whole = shown.document().caseAssessment();
         const core::Assessment& inWindow = whole != nullptr ? *whole : *shown.document().assessment();
-        QCOMPARE(openingWordsOf(core::english(inWindow.incidents.at(0).title)), lead);
+        QCOMPARE(openingWordsOf(core::english(core::leadOf(inWindow).headline.text.whole())), lead);
     }
 };
 
