@@ -101,8 +101,12 @@ std::vector<PaintedRange> paintedRangesOf(const PartitionRecords& records, const
     }
     add(RecordState::Gone, lost, TR("%1 lost"), isLostCounted);
     for (const AffectedEntry& each : records.entries) {
+        // The only replica can have given the offsets of a lost end to new records.
+        const bool isLostEnd =
+            records.lanes.size() == 1 && each.state == RecordState::Gone && each.bound == CountBound::AtLeast;
         if (each.state != RecordState::Lacked) {
-            add(each.state, offsetsOnLane(each, lane), lookOfRecords(each.state).label, isCounted(each));
+            add(each.state, isLostEnd ? each.offsets.below(lane.account.end()) : offsetsOnLane(each, lane),
+                lookOfRecords(each.state).label, isCounted(each));
         }
     }
 

@@ -2,6 +2,7 @@
 // and what these destroy is counted from the batch headers.
 
 #include <QRegularExpression>
+#include <QTemporaryDir>
 #include <QTest>
 
 #include <algorithm>
@@ -89,9 +90,9 @@ RecordsByPartition lossOfSteps(const std::string& answer)
     return lost;
 }
 
-std::string inTicket(const std::string& name)
+std::string recordedCase(const std::string& name)
 {
-    return test::fixture("ticket/" + name) + '/' + name;
+    return test::fixture("totals/" + name) + '/' + name;
 }
 
 } // namespace
@@ -160,7 +161,7 @@ private Q_SLOTS:
     /// A segment of orders-1 ends at offset 2,532 of 7,188, and a page has overwritten 300 records of app-logs-0.
     void theLargerLossComesFirst()
     {
-        const std::string answer = test::runCli({"check", inTicket("headline-not-the-total")}).out;
+        const std::string answer = test::runCli({"check", recordedCase("headline-not-the-total")}).out;
         QVERIFY2(mentions(answer, "DATA LOSS  4,956 records in 2 partitions are lost unless you have a copy.\n"),
                  answer.c_str());
         QVERIFY2(answer.find("  orders-1    Segment 0 is cut short") < answer.find("  app-logs-0  "), answer.c_str());
@@ -169,7 +170,7 @@ private Q_SLOTS:
     /// The index shows 20 destroyed offsets. Nothing shows the others that the power cut has cost.
     void aLossByACrashLeadsAsALowerBound()
     {
-        const std::string answer = test::runCli({"check", inTicket("power-cut-one-broker")}).out;
+        const std::string answer = test::runCli({"check", recordedCase("power-cut-one-broker")}).out;
         QVERIFY2(mentions(answer, "\n\nDATA LOSS  At least 20 records in orders-1 are lost unless you have a copy. Any "
                                   "partition that was being written can have lost its end.\n"),
                  answer.c_str());
@@ -179,7 +180,7 @@ private Q_SLOTS:
     /// 3,160 in `later`.
     void aTruncationStaysALossWhileAGroupCanSkipRecords()
     {
-        const std::string root = inTicket("out-of-range-after-node-crash");
+        const std::string root = recordedCase("out-of-range-after-node-crash");
         for (const std::vector<std::string>& words :
              {std::vector<std::string>{"check", root + "/data", root + "/server.log", "--source", "live-copy"},
               std::vector<std::string>{"check", root + "/later"}}) {
@@ -190,10 +191,19 @@ private Q_SLOTS:
         }
     }
 
+    void aPictureHasAllOfATruncatedEnd()
+    {
+        const std::string root = recordedCase("out-of-range-after-node-crash");
+        const QTemporaryDir folder;
+        const std::string file = folder.path().toStdString() + "/r.html";
+        test::runCli({"report", root + "/data", root + "/server.log", "--source", "live-copy", "-o", file});
+        QVERIFY(mentions(test::asText(test::readFile(file)), ">440 gone<"));
+    }
+
     /// One batch of 20 records has rotted on the leader, while all three brokers were being written to.
     void aMergeCountsOnlyTheCorruptBatch()
     {
-        const std::string root = inTicket("live-merge-of-bit-rot");
+        const std::string root = recordedCase("live-merge-of-bit-rot");
         const std::string page = test::runCli({"report", "--from", root + "/kafka-1.jsonl", root + "/kafka-2.jsonl",
                                                root + "/kafka-3.jsonl", "-o", "-", "--length", "short"})
                                      .out;

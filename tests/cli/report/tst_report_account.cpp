@@ -97,11 +97,31 @@ class TestReportAccount : public QObject {
         return offsets;
     }
 
+    static Offsets destroyedEndOf(const test::Json& check, const QString& partition)
+    {
+        Offsets destroyed;
+        for (const test::Json& listed : check.at("verdict").value("affected", test::Json::array())) {
+            for (const test::Json& entry : listed.at("entries")) {
+                if (listed.at("partition") != partition.toStdString() || entry.at("aboveHighWatermark") != true) {
+                    continue;
+                }
+                for (const test::Json& range : entry.at("ranges")) {
+                    destroyed = destroyed | inclusive(range.at("from"), range.at("to").get<std::int64_t>() - 1);
+                }
+            }
+        }
+        return destroyed;
+    }
+
     static void comparePicture(const test::Json& check, const QString& partition, const QString& svg)
     {
         const QStringList lostFates{u"gone"_s, u"corrupt"_s, u"unverified"_s, u"unproven"_s};
         const std::vector<Offsets> onDisk = byReplica(check, partition, {"readable", "present"});
-        const std::vector<Offsets> damaged = byReplica(check, partition, {"corrupt", "missing"});
+        std::vector<Offsets> damaged = byReplica(check, partition, {"corrupt", "missing"});
+        // No account has the offsets that a crash has destroyed above the high watermark.
+        for (Offsets& replica : damaged) {
+            replica = replica | destroyedEndOf(check, partition);
+        }
         // Log recovery also discards the corrupt batch at which it stops, which is not lost if a repair can save it.
         const std::vector<Offsets> inFiles = byReplica(check, partition, {"readable", "present", "corrupt"});
         Offsets paintedAsLost;

@@ -18,10 +18,10 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QString copyOfTicket(const test::WindowBench& bench, const std::string& name)
+QString copyOfRecordedCase(const test::WindowBench& bench, const std::string& name)
 {
-    const QString copy = bench.demo() + u"-ticket"_s;
-    test::copyTree(test::fixture("ticket/" + name) + '/' + name, copy.toStdString());
+    const QString copy = bench.demo() + u"-case"_s;
+    test::copyTree(test::fixture("totals/" + name) + '/' + name, copy.toStdString());
     return copy;
 }
 
@@ -48,7 +48,7 @@ private Q_SLOTS:
     void theBarHasTheTotalOfTheOverview()
     {
         test::WindowBench bench;
-        bench.open(copyOfTicket(bench, "headline-not-the-total"));
+        bench.open(copyOfRecordedCase(bench, "headline-not-the-total"));
         QCOMPARE(headlineIn(bench), u"4,956 records in 2 partitions are lost unless you have a copy."_s);
         QCOMPARE(lostColumnOf(bench.window().findChild<ui::AnswerPane*>()->problems()),
                  u"orders-1 4,656; app-logs-0 300; Total 4,956"_s);
@@ -58,7 +58,7 @@ private Q_SLOTS:
     void theBarSpeaksOfThePartitionInView()
     {
         test::WindowBench bench;
-        const QString logDir = copyOfTicket(bench, "banner-names-other-partition");
+        const QString logDir = copyOfRecordedCase(bench, "banner-names-other-partition");
         bench.open(logDir);
         ui::AnswerPane& pane = *bench.window().findChild<ui::AnswerPane*>();
         QTest::keyClick(&pane.problems().table(), Qt::Key_Down);
@@ -80,7 +80,7 @@ private Q_SLOTS:
     void aRowThatIsLeftOutIsNotRepaired()
     {
         test::WindowBench bench;
-        const QString logDir = copyOfTicket(bench, "headline-not-the-total");
+        const QString logDir = copyOfRecordedCase(bench, "headline-not-the-total");
         const auto logOf = [&logDir](const char* partition) {
             return test::readFile(logDir.toStdString() + '/' + partition + "/00000000000000000000.log");
         };

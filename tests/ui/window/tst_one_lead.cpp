@@ -20,7 +20,7 @@ namespace {
 /// Each medium groups digits and escapes names in its own way, and a question goes on differently in each.
 std::string openingWordsOf(std::string text)
 {
-    std::erase_if(text, [](char c) { return c == ',' || c == '\\'; });
+    std::erase_if(text, [](char c) { return c == ',' || c == '\\' || c == '*'; });
     return text.substr(0, std::min(text.find('?'), text.find('\n')));
 }
 
