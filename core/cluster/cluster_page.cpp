@@ -56,6 +56,7 @@ ReportAnswer answerOfMerge(const ClusterReport& report, const Translate& transla
         answer.remarks.insert(answer.remarks.begin(), answer.headline.text.whole());
         answer.headline.text = {std::exchange(answer.story.loss, {})};
     }
+    answer.listSteps(report.assessment);
     return answer;
 }
 

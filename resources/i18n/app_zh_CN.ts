@@ -33397,6 +33397,74 @@
         <source>Problems outside this report</source>
         <translation>本报告范围之外的问题</translation>
     </message>
+    <message>
+        <source>No problems found in %1</source>
+        <translation>%1 中未发现问题</translation>
+    </message>
+    <message>
+        <source>To restore the records from a copy, click %1.</source>
+        <translation>要从拷贝恢复这些消息，请单击“%1”。</translation>
+    </message>
+    <message>
+        <source>Click %1 to repair the files.</source>
+        <translation>单击“%1”来修复这些文件。</translation>
+    </message>
+    <message>
+        <source>Click %1 to repair %2.</source>
+        <translation>单击“%1”来修复 %2。</translation>
+    </message>
+    <message>
+        <source>Click %1 to repair %2 partitions.</source>
+        <translation>单击“%1”来修复 %2 个分区。</translation>
+    </message>
+    <message>
+        <source>If another broker or a backup has these partitions, add copies of them to the plan.</source>
+        <translation>如果其他 broker 或备份中有这些分区，请将其副本添加到计划中。</translation>
+    </message>
+    <message>
+        <source>If another broker or a backup has %1, add a copy of it to the plan.</source>
+        <translation>如果其他 broker 或备份中有 %1，请把它的一份拷贝添加到修复方案。</translation>
+    </message>
+    <message>
+        <source>Unless you add a copy from another broker or a backup, you lose %1</source>
+        <translation>除非添加来自其他 broker 或备份的拷贝，否则将丢失：%1</translation>
+    </message>
+    <message>
+        <source>The plan first offers to export what is still readable.</source>
+        <translation>方案会先提供导出仍可读消息的选项。</translation>
+    </message>
+    <message>
+        <source>The repair can be undone.</source>
+        <translation>修复可以撤销。</translation>
+    </message>
+    <message>
+        <source>The files of %1 had this problem: %2.</source>
+        <translation>%1 的文件曾有这个问题：%2。</translation>
+    </message>
+    <message>
+        <source>The files of %1 had these problems: %2.</source>
+        <translation>%1 的文件曾有这些问题：%2。</translation>
+    </message>
+    <message>
+        <source>What was lost</source>
+        <translation>丢失了什么</translation>
+    </message>
+    <message>
+        <source>Plan repair</source>
+        <translation>制定修复方案</translation>
+    </message>
+    <message>
+        <source>{broker} truncated offsets {firstTruncated} to {lastTruncated} of {where} to follow a leader that lacked them.</source>
+        <translation>{broker} 截断了 {where} 的偏移量 {firstTruncated} 至 {lastTruncated}，以跟随一个没有这些消息的 leader。</translation>
+    </message>
+    <message>
+        <source>No replica has the truncated records.</source>
+        <translation>没有任何副本拥有这些被截断的消息。</translation>
+    </message>
+    <message>
+        <source>Lost; the rest is saved</source>
+        <translation>丢失；其余保住</translation>
+    </message>
 </context>
 <context>
     <name>ui::AbsenceCover</name>
@@ -37990,10 +38058,6 @@ Uses Qt %1.</source>
 <context>
     <name>ui::Overview</name>
     <message>
-        <source>Plan repair</source>
-        <translation>制定修复方案</translation>
-    </message>
-    <message>
         <source>Preliminary</source>
         <translation>初步结果</translation>
     </message>
@@ -38070,30 +38134,6 @@ Uses Qt %1.</source>
         <translation>%1，物理位置 %2</translation>
     </message>
     <message>
-        <source>Click %1 to repair the files.</source>
-        <translation>单击“%1”来修复这些文件。</translation>
-    </message>
-    <message>
-        <source>Click %1 to repair %2.</source>
-        <translation>单击“%1”来修复 %2。</translation>
-    </message>
-    <message>
-        <source>Click %1 to repair %2 partitions.</source>
-        <translation>单击“%1”来修复 %2 个分区。</translation>
-    </message>
-    <message>
-        <source>If another broker or a backup has %1, add a copy of it to the plan.</source>
-        <translation>如果其他 broker 或备份中有 %1，请把它的一份拷贝添加到修复方案。</translation>
-    </message>
-    <message>
-        <source>Unless you add a copy from another broker or a backup, you lose %1</source>
-        <translation>除非添加来自其他 broker 或备份的拷贝，否则将丢失：%1</translation>
-    </message>
-    <message>
-        <source>The repair can be undone.</source>
-        <translation>修复可以撤销。</translation>
-    </message>
-    <message>
         <source>Check now</source>
         <translation>立即检查</translation>
     </message>
@@ -38120,18 +38160,6 @@ Uses Qt %1.</source>
     <message>
         <source>If something is still wrong, add the broker&apos;s server log from the menu More.</source>
         <translation>如果仍有异常，请通过“更多”菜单添加 broker 的服务端日志。</translation>
-    </message>
-    <message>
-        <source>To restore the records from a copy, click %1.</source>
-        <translation>要从拷贝恢复这些消息，请单击“%1”。</translation>
-    </message>
-    <message>
-        <source>The plan first offers to export what is still readable.</source>
-        <translation>方案会先提供导出仍可读消息的选项。</translation>
-    </message>
-    <message>
-        <source>If another broker or a backup has these partitions, add copies of them to the plan.</source>
-        <translation>如果其他 broker 或备份中有这些分区，请将其副本添加到计划中。</translation>
     </message>
     <message>
         <source>Copy the Replay Command of Step %1</source>
@@ -41951,10 +41979,6 @@ Uses Qt %1.</source>
     <message>
         <source>Offsets %1 to %2 are missing.</source>
         <translation>偏移量 %1 至 %2 缺失。</translation>
-    </message>
-    <message>
-        <source>No problems found in %1</source>
-        <translation>%1 中未发现问题</translation>
     </message>
     <message>
         <source>REPAIRED</source>

@@ -43,20 +43,6 @@ bool hasOpenFollowUps(const core::Assessment& assessment)
     return assessment.followUps != nullptr && !assessment.followUps->open.empty();
 }
 
-/// Only where everything was read, and the worst problem is milder than a loss.
-bool showsThatNothingIsLost(const core::Assessment& assessment)
-{
-    const auto isMild = [](const core::CaseIncident& each) {
-        return !core::isWorseThan(each.first.severity, core::Severity::Degraded);
-    };
-    const auto missesRecords = [](const core::Finding& each) {
-        return core::provesMissingRecords(each) || (core::isProblem(each) && each.has(core::Trait::DependsOnSettings));
-    };
-    return assessment.verdict.complete && assessment.verdict.affected().partitions.empty() &&
-           assessment.deletions == nullptr && std::ranges::all_of(assessment.incidents, isMild) &&
-           std::ranges::none_of(assessment.findings, missesRecords);
-}
-
 bool mayExplainWhatUserSaw(const core::CaseIncident& note, const core::Assessment& assessment)
 {
     // An answer to a log line explains it better, unless the note says that the input is not what the user meant.
@@ -232,7 +218,7 @@ void AnswerPane::listProblems(const ProblemList::Row& selected)
         return;
     }
 
-    const bool nothingIsLost = showsThatNothingIsLost(*answer_->assessment) && answer_->followUps.empty();
+    const bool nothingIsLost = inScope_.losesNothing && answer_->followUps.empty();
     problemList_->setRemark(nothingIsLost ? tr("no records are lost") : QString());
     problemList_->setCurrentRow(current);
 }

@@ -1,7 +1,5 @@
 #include "ui/overview/case_answer.h"
 
-#include <QCoreApplication>
-
 #include <algorithm>
 
 #include "core/base/kafka_names.h"
@@ -16,14 +14,14 @@ namespace ui {
 
 namespace {
 
-QString repairButtonInBar(const Document& document)
+core::Text repairButtonInBar(const Document& document)
 {
     const SharedAssessment result = document.assessment();
     const bool canChangeFiles = document.isOnDisk() && !document.isLive() && !isOnFailingDisk(document);
     if (result == nullptr || !canChangeFiles || result->question != nullptr || result->stepsAreForOrigin) {
         return {};
     }
-    return QCoreApplication::translate("ui::Overview", "Plan repair");
+    return core::sentence(TR("Plan repair"));
 }
 
 std::vector<std::string> dirsOfFollowUps(std::span<const core::FollowUp> followUps, const Document& document)

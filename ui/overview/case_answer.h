@@ -22,7 +22,7 @@ struct CaseAnswer {
     core::Text takenAs = {};                    // how the input was understood
     bool hasSteps = false;                      // the repairs have been simulated
     bool isOnFailingDisk = false;
-    QString repairButton = {}; // its name in the bar; empty if the bar has none
+    core::Text repairButton = {}; // its name in the bar; empty if the bar has none
 
     const core::Finding& finding(std::size_t index) const { return assessment->findings.at(index); }
     const core::Finding& causeOf(const core::CaseIncident& incident) const { return finding(incident.first.cause); }

@@ -14,7 +14,6 @@
 #include "ui/document/names.h"
 #include "ui/document/selection.h"
 #include "ui/document/start_words.h"
-#include "ui/document/verdict_words.h"
 #include "ui/widgets/words.h"
 
 namespace ui {

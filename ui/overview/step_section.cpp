@@ -1,29 +1,16 @@
-// core::listingOf() orders the steps and words them for a terminal. The window differs in two ways:
-//   - The repairs that one plan does become one step, which names the button in the bar.
-//     The window then checks again by itself.
-//   - Where a button does what a command does, the command moves to the menu More.
-//
-// A listed step has several `places` if it is repeated for several hosts or partitions. A copy is the directory of
-// another replica or a backup, from which a repair restores batches.
+// Where a button does what a command does, the command moves to the menu More.
 
 #include "ui/overview/step_section.h"
 
 #include <QCoreApplication>
 
 #include <algorithm>
-#include <set>
 
-#include "core/base/phrase.h"
-#include "core/diagnosis/answer_types/listed_steps.h"
-#include "core/diagnosis/answer_types/loss_words.h"
-#include "core/diagnosis/answer_types/step_command.h"
-#include "core/diagnosis/answer_types/step_role.h"
+#include "core/diagnosis/answer/answer_steps.h"
 #include "core/diagnosis/incidents/incident_text.h"
-#include "core/io/path.h"
 #include "core/remedy/repair/planner/offered_repairs.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
-#include "ui/document/verdict_words.h"
 #include "ui/records/record_actions.h"
 #include "ui/records/step_export.h"
 #include "ui/widgets/widgets.h"
@@ -35,28 +22,6 @@ namespace {
 
 constexpr qsizetype kLongestMenuText = 70;
 
-bool isCorruptionOfLog(const core::Finding& finding)
-{
-    return core::isProblem(finding) && finding.has(core::Trait::CorruptLog | core::Trait::WrongCrc);
-}
-
-bool looksForCopy(const core::Step& step)
-{
-    return step.takesCopy || step.role == core::StepRole::OffersLoss;
-}
-
-/// A step begins with its partition, unless its text names that already.
-QString instructionOf(const core::ListedStep& listed)
-{
-    const core::Step& step = listed.step();
-    const std::string partition = core::lastName(step.partition);
-    QString text = localized(step.text);
-    if (listed.places.size() > 1 || step.isShared() || text.contains(escapedName(partition))) {
-        return text;
-    }
-    return localized(core::sentence(TR("%1: %2"), {core::arg::path(partition), step.text}));
-}
-
 class StepSectionWriter {
     Q_DECLARE_TR_FUNCTIONS(ui::Overview)
 
@@ -66,224 +31,66 @@ public:
     {
     }
 
-    Section write(const core::StepListing& listing)
+    Section write(const core::AnswerSteps& steps)
     {
-        if (listing.steps.empty()) {
+        if (steps.list.empty()) {
             return {};
         }
-        section_.title = localized(listing.title());
-        setUp_ = localized(listing.setUp);
-        const auto repairs = [](const core::ListedStep& each) { return each.step().repair != nullptr; };
-        hasSeveralRepairs_ = std::ranges::count_if(listing.steps, repairs) > 1;
-
-        const core::ListedStep* const onCopy = adviceOnCopy(listing);
-        for (const core::ListedStep& listed : listing.steps) {
-            if (isDoneByPlan(listed)) {
-                if (needsPlanOfItsOwn(listed.step())) {
-                    addPlannedSteps();
-                }
-                planned_.push_back(&listed.step());
-                continue;
-            }
-            const bool onlyChecksAgain =
-                listed.step().text == core::sentence(TR("Check again.")) && listed.step().note.empty();
-            if (onlyChecksAgain && !planned_.empty()) {
-                continue;
-            }
-
-            // An export between two repairs comes before their common plan.
-            if (listed.step().kind != core::StepSpec::Export) {
-                addPlannedSteps();
-            }
-            section_.add(localized(listed.heading), SectionLine::Style::Strong);
-            if (!listed.step().text.empty()) {
-                addStep(listed);
-            }
-            if (&listed == onCopy) {
-                addBelowStep(tr("To restore the records from a copy, click %1.").arg(answer_.repairButton),
-                             SectionLine::Style::Quiet);
-            }
+        section_.title = localized(steps.title);
+        setUp_ = localized(steps.setUp);
+        for (const core::AnswerStep& step : steps.list) {
+            repairs_ += std::ranges::count_if(step.sources, [](const core::Step& each) { return bool(each.repair); });
         }
-        addPlannedSteps();
+
+        for (const core::AnswerStep& step : steps.list) {
+            section_.add(localized(step.heading), SectionLine::Style::Strong);
+            if (!step.text.lead.empty()) {
+                addStep(step);
+            }
+            addBelowStep(localized(step.hint), SectionLine::Style::Quiet);
+            addBelowStep(localized(step.warning), SectionLine::Style::Strong);
+        }
         return std::move(section_);
     }
 
 private:
-    bool isDoneByPlan(const core::ListedStep& listed) const
+    void addStep(const core::AnswerStep& step)
     {
-        using Verb = core::RepairRequest::Verb;
-        const core::Step& step = listed.step();
-        const bool repairsInPlace =
-            step.repair != nullptr && (step.repair->verb == Verb::Findings || step.repair->verb == Verb::Rebuild);
-        const bool precedesItsLoss = looksForCopy(step) && listed.number.ends_with('a');
-        return !answer_.repairButton.isEmpty() && (repairsInPlace || step.takesCopy || precedesItsLoss);
-    }
-
-    /// A plan does the first repair and the losses after it. Any other repair is planned once that has run.
-    bool needsPlanOfItsOwn(const core::Step& step) const
-    {
-        const auto repairs = [](const core::Step* each) { return each->repair != nullptr; };
-        return repairs(&step) && !step.repair->acceptLoss && std::ranges::any_of(planned_, repairs);
-    }
-
-    /// Alternatives keep their letters, as in 2a and 2b.
-    QString nextNumber(const std::string& listed)
-    {
-        const bool isAlternative = listed.ends_with('a') || listed.ends_with('b');
-        count_ += listed.ends_with('b') ? 0 : 1;
-        return QString::number(count_) + (isAlternative ? QString::fromStdString(listed).right(1) : QString());
-    }
-
-    QString clickSentence() const
-    {
-        std::set<std::string> partitions;
-        for (const core::Step* const step : planned_) {
-            for (const std::size_t index : step->incidents) {
-                const core::CaseIncident& incident = answer_.assessment->incidents.at(index);
-                partitions.insert(core::lastName(answer_.finding(incident.first.fix).partition()));
-                for (const std::size_t repeat : incident.repeats) {
-                    partitions.insert(core::lastName(answer_.finding(repeat).partition()));
-                }
-            }
-        }
-
-        const QString& button = answer_.repairButton;
-        const bool repairsRootFiles = partitions.empty() || partitions.contains(std::string());
-        if (repairsRootFiles) {
-            return tr("Click %1 to repair the files.").arg(button);
-        }
-        if (partitions.size() == 1) {
-            return tr("Click %1 to repair %2.").arg(button, escapedName(*partitions.begin()));
-        }
-        return tr("Click %1 to repair %2 partitions.").arg(button, formatCount(partitions.size()));
-    }
-
-    /// What the plan does, if it loses nothing.
-    QStringList plannedWork() const
-    {
-        QStringList sentences;
-        for (const core::Step* const step : planned_) {
-            if (!step->takesCopy) {
-                sentences << localized(core::sentenceOf(*step));
-            } else if (step->partition.empty()) {
-                sentences << tr("If another broker or a backup has these partitions, add copies of them to the plan.");
-            } else {
-                sentences << tr("If another broker or a backup has %1, add a copy of it to the plan.")
-                                 .arg(escapedName(core::lastName(step->partition)));
-            }
-        }
-        return sentences;
-    }
-
-    QStringList plannedLosses() const
-    {
-        // No step names what is gone already, but the plan counts it among its losses.
-        QStringList sentences{localized(core::destroyedSentence(answer_.assessment->verdict.affected()))};
-        bool copyHelps = false;
-        for (const core::Step* const step : planned_) {
-            // Every repair has one caveat, on its risk, which the loss replaces. Further ones are worth reading.
-            const bool isSpecial = step->caveats.size() > (step->repair != nullptr ? 1U : 0U) && !step->takesCopy;
-            sentences << localized(isSpecial ? step->text : core::Text()) << localized(step->note);
-
-            copyHelps = copyHelps || looksForCopy(*step);
-            if (!step->loses.empty() && std::exchange(copyHelps, false)) {
-                sentences << tr("Unless you add a copy from another broker or a backup, you lose %1")
-                                 .arg(localized(core::arg::afterComma(step->loses)));
-            } else if (!step->loses.empty()) {
-                sentences << localized(core::lossSentence(step->loses));
-            }
-        }
-        return sentences;
-    }
-
-    void addPlannedSteps()
-    {
-        if (planned_.empty()) {
-            return;
-        }
-        const bool loses = std::ranges::any_of(planned_, [](const core::Step* each) { return !each->loses.empty(); });
-        QStringList remarks = loses ? plannedLosses() : plannedWork();
-        if (loses && std::ranges::any_of(answer_.assessment->findings, isCorruptionOfLog)) {
-            remarks << tr("The plan first offers to export what is still readable.");
-        }
-        remarks.removeDuplicates();
-        const QString number = nextNumber({});
-        section_.lines.push_back(
-            {.text = paragraphOf({clickSentence(), loses ? tr("The repair can be undone.") : QString()}),
-             .stressed = {answer_.repairButton},
-             .remark = paragraphOf(remarks),
-             .number = number});
-
-        QStringList commands;
-        for (const core::Step* const step : std::exchange(planned_, {})) {
-            // A command with a placeholder for the copy is an alternative, and would not run among the others.
-            commands << QString::fromStdString(step->takesCopy ? std::string() : step->command);
-            if (hasSeveralRepairs_) {
-                offerPlan(*step);
-            }
-        }
-        offerToCopy(commands, number);
-    }
-
-    /// No step repairs records that nothing at hand has, but the plan takes a copy of them. Returns the advice that
-    /// should say so, or null. It is the last, because the first may only say how to confirm the loss.
-    const core::ListedStep* adviceOnCopy(const core::StepListing& listing) const
-    {
-        const auto isPlanned = [this](const core::ListedStep& each) { return isDoneByPlan(each); };
-        if (answer_.repairButton.isEmpty() || std::ranges::any_of(listing.steps, isPlanned)) {
-            return nullptr;
-        }
-
-        const std::set<std::string> needy = core::partitionsNeedingReplica(*answer_.assessment);
-        const auto found =
-            std::find_if(listing.steps.rbegin(), listing.steps.rend(), [&needy](const core::ListedStep& each) {
-                const core::Step& step = each.step();
-                const bool isAdvice = step.kind == core::StepSpec::Own || step.kind == core::StepSpec::Hold;
-                const bool comesBeforeStart = !step.needsCluster && !step.startsBroker;
-                return isAdvice && comesBeforeStart && step.command.empty() &&
-                       needy.contains(core::lastName(step.partition));
-            });
-        return found != listing.steps.rend() ? &*found : nullptr;
-    }
-
-    void addStep(const core::ListedStep& listed)
-    {
-        const core::Step& step = listed.step();
-        const QString number = nextNumber(listed.number);
-        const bool namesLoss = !step.command.empty() && !step.loses.empty();
-        const core::Text loss = namesLoss ? core::lossSentence(step.loses) : core::Text();
-        section_.lines.push_back({.text = instructionOf(listed),
-                                  .remark = localized(core::followedBy(step.note, loss)),
+        const QString number = QString::fromStdString(step.number);
+        section_.lines.push_back({.text = localized(core::followedBy(step.instruction(), step.outcome)),
+                                  .remark = localized(core::followedBy(step.note, step.loses)),
                                   .number = number,
-                                  .button = buttonOf(step)});
-        offerPlan(step);
-        offerRecords(step, number);
+                                  .button = buttonOf(step.does)});
 
-        if (!section_.lines.back().button.text.isEmpty() || addExportButtons(listed.places)) {
-            QStringList commands;
-            for (const core::Step& place : listed.places) {
-                commands << QString::fromStdString(place.command);
+        if (step.does == core::StepDoes::Plan) {
+            section_.lines.back().stressed = {localized(answer_.repairButton)};
+            for (const core::Step& repair : repairs_ > 1 ? step.sources : std::span<const core::Step>()) {
+                offerPlan(repair);
             }
-            offerToCopy(commands, number);
-            offerToCopyReplays(listed, number);
+            offerToCopy(step);
             return;
         }
 
-        if (!step.command.empty()) {
+        offerPlan(step.sources.front());
+        offerRecords(step.sources.front(), number);
+        if (!section_.lines.back().button.text.isEmpty() || addExportButtons(step.sources)) {
+            offerToCopy(step);
+        } else {
+            addCommands(step);
+        }
+    }
+
+    void addCommands(const core::AnswerStep& step)
+    {
+        if (step.hasCommand()) {
             addBelowStep(std::exchange(setUp_, {}), SectionLine::Style::SmallPrint);
         }
-        for (const core::Step& place : listed.places) {
-            addBelowStep(localized(listed.labelOf(place)), SectionLine::Style::Plain);
-            addBelowStep(QString::fromStdString(place.command), SectionLine::Style::Command);
+        for (const core::StepRun& run : step.runs) {
+            addBelowStep(localized(run.label), SectionLine::Style::Plain);
+            addBelowStep(QString::fromStdString(run.command), SectionLine::Style::Command);
         }
-        addReplays(listed);
-    }
-
-    void addReplays(const core::ListedStep& listed)
-    {
-        const std::vector<std::string> replays = listed.replays();
-        addBelowStep(replays.empty() ? QString() : localized(core::replayLabel()), SectionLine::Style::SmallPrint);
-        for (const std::string& replay : replays) {
+        addBelowStep(step.replays.empty() ? QString() : localized(core::replayLabel()), SectionLine::Style::SmallPrint);
+        for (const std::string& replay : step.replays) {
             addBelowStep(QString::fromStdString(replay), SectionLine::Style::Command);
         }
     }
@@ -298,7 +105,7 @@ private:
     /// After a read error the steps go on with a copy, and a button would act on the failing disk.
     bool actsOnOpenFiles() const { return !answer_.assessment->stepsAreForOrigin && !answer_.isOnFailingDisk; }
 
-    SectionOffer buttonOf(const core::Step& step) const
+    SectionOffer buttonOf(core::StepDoes does) const
     {
         // While the question is open, only its answer leads on, and no new check.
         if (!actsOnOpenFiles() || answer_.assessment->question != nullptr) {
@@ -309,14 +116,14 @@ private:
         };
 
         // The broker is down until the preview has answered, so that must not read everything again as Reload does.
-        if (core::commandOfStep(step).isSeglens("preview")) {
+        if (does == core::StepDoes::Preview) {
             return {"step.check", tr("Check now"),
                     [&document = answer_.context.document] { document.reloadChangedFiles(); }};
         }
-        if (step.kind == core::StepSpec::Check || step.kind == core::StepSpec::Recheck) {
+        if (does == core::StepDoes::Check) {
             return {"step.check", tr("Check now"), trigger("file.reload")};
         }
-        if (step.kind == core::StepSpec::Groups) {
+        if (does == core::StepDoes::ShowGroups) {
             return {"step.groups", tr("Show groups"), trigger("view.groups")};
         }
         return {};
@@ -344,26 +151,28 @@ private:
         return true;
     }
 
-    void offerToCopy(QStringList commands, const QString& number)
-    {
-        commands.removeAll(QString());
-        if (!commands.isEmpty()) {
-            section_.rareOffers.push_back({"step.copy", tr("Copy the Command of Step %1").arg(number),
-                                           [text = commands.join(u'\n')] { copyText(text); }});
-        }
-    }
-
     /// A step with a button keeps its commands in the menu, so that the next steps stay in view.
-    void offerToCopyReplays(const core::ListedStep& listed, const QString& number)
+    void offerToCopy(const core::AnswerStep& step)
     {
+        const auto offer = [&](const char* name, const QString& text, QStringList commands) {
+            commands.removeAll(QString());
+            if (!commands.isEmpty()) {
+                section_.rareOffers.push_back({name, text.arg(QString::fromStdString(step.number)),
+                                               [all = commands.join(u'\n')] { copyText(all); }});
+            }
+        };
+
+        QStringList commands;
+        for (const core::StepRun& run : step.runs) {
+            commands << QString::fromStdString(run.command);
+        }
+        offer("step.copy", tr("Copy the Command of Step %1"), commands);
+
         QStringList replays;
-        for (const std::string& replay : listed.replays()) {
+        for (const std::string& replay : step.replays) {
             replays << QString::fromStdString(replay);
         }
-        if (!replays.isEmpty()) {
-            section_.rareOffers.push_back({"step.copyReplay", tr("Copy the Replay Command of Step %1").arg(number),
-                                           [text = replays.join(u'\n')] { copyText(text); }});
-        }
+        offer("step.copyReplay", tr("Copy the Replay Command of Step %1"), replays);
     }
 
     /// For a repair that the bar does not offer, or only along with others. The plan opens without the step's consent
@@ -400,17 +209,20 @@ private:
 
     const CaseAnswer& answer_;
     Section section_{.name = "overview.steps"};
-    std::vector<const core::Step*> planned_; // that wait for their common line
-    QString setUp_;                          // what the commands need; it stands above the first
-    bool hasSeveralRepairs_ = false;
-    int count_ = 0;
+    QString setUp_; // what the commands need; it stands above the first
+    std::ptrdiff_t repairs_ = 0;
 };
 
 } // namespace
 
 Section stepSection(const CaseAnswer& answer, std::span<const core::Step> steps)
 {
-    return StepSectionWriter(answer).write(core::listingOf(steps));
+    const core::Assessment& assessment = *answer.assessment;
+    core::StepsRequest request{.reader = core::AnswerReader::Window, .planButton = answer.repairButton};
+    if (!steps.empty() && !answer.repairButton.empty()) {
+        request.needingCopy = core::partitionsNeedingReplica(assessment);
+    }
+    return StepSectionWriter(answer).write(core::answerStepsOf(assessment, steps, request));
 }
 
 } // namespace ui

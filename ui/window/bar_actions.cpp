@@ -45,23 +45,23 @@ void BarActions::refresh()
     window_.verdictBar()->setContent(barContentOf(workspace_.document(), *rebuild_, place));
 }
 
-void BarActions::press(VerdictWords::Button button)
+void BarActions::press(BarWords::Button button)
 {
     const PartitionsView* const list = window_.overview();
     switch (button) {
-    case VerdictWords::Button::Plan:
+    case BarWords::Button::Plan:
         return workspace_.pages().planRepairOf(list != nullptr ? list->dirsToPlan() : std::vector<std::string>());
-    case VerdictWords::Button::Rebuild:
+    case BarWords::Button::Rebuild:
         rebuild_->start(rebuild_->offerForAll().ids);
         return workspace_.showPage(QStringLiteral("health")); // which shows what has changed, and offers to undo it
-    case VerdictWords::Button::ShowFix:
+    case BarWords::Button::ShowFix:
         return list != nullptr ? workspace_.showPage(QStringLiteral("overview")) : showFix();
-    case VerdictWords::Button::CheckAgain:
+    case BarWords::Button::CheckAgain:
         return checkAgain();
-    case VerdictWords::Button::NextExercise:
+    case BarWords::Button::NextExercise:
         emit window_.nextExerciseRequested({exerciseAfter(workspace_.document().path())});
         return;
-    case VerdictWords::Button::None:
+    case BarWords::Button::None:
         return;
     }
 }

@@ -3,7 +3,7 @@
 
 #include <QObject>
 
-#include "ui/document/verdict_words.h"
+#include "ui/window/verdict_bar.h"
 
 namespace ui {
 
@@ -18,7 +18,7 @@ public:
     void refresh();
 
 private:
-    void press(VerdictWords::Button button);
+    void press(BarWords::Button button);
     void showFix();
     void checkAgain();
     void tellOfRebuild();

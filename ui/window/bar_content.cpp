@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "core/diagnosis/answer/brief.h"
 #include "core/diagnosis/answer/lead.h"
 #include "core/diagnosis/follow_up/follow_up_words.h"
 #include "core/diagnosis/headlines/source_question.h"
@@ -27,7 +28,7 @@ namespace ui {
 
 namespace {
 
-using BarButton = VerdictWords::Button;
+using BarButton = BarWords::Button;
 
 /// Some of core's sentences are headings, and come without a full stop.
 QString closedParagraphOf(QStringList sentences)
@@ -40,7 +41,44 @@ QString closedParagraphOf(QStringList sentences)
     return paragraphOf(sentences);
 }
 
-VerdictWords wordsSoFar(const Document& document)
+BarButton buttonFor(core::BriefOffer offer)
+{
+    switch (offer) {
+    case core::BriefOffer::Plan:
+        return BarButton::Plan;
+    case core::BriefOffer::ShowFix:
+        return BarButton::ShowFix;
+    case core::BriefOffer::CheckAgain:
+        return BarButton::CheckAgain;
+    case core::BriefOffer::None:
+        break;
+    }
+    return BarButton::None;
+}
+
+void setHeadline(BarWords& words, const core::Phrase& headline)
+{
+    words.headline = localized(headline.whole());
+    words.leadSize = headline.rest.empty() ? 0 : localized(headline.lead).size();
+}
+
+BarWords wordsOfBrief(const core::Brief& brief)
+{
+    BarWords words{.look = lookOf(brief.rating),
+                   .details = localizedAll(brief.details),
+                   .adviceText = localized(brief.advice),
+                   .steps = localizedAll(brief.steps),
+                   .notChecked = localizedAll(brief.notChecked),
+                   .hasFinding = brief.hasFinding,
+                   .button = buttonFor(brief.offer),
+                   .loss = localizedAll(brief.losses),
+                   .givenUp = localized(brief.givenUp),
+                   .keepsAdvice = brief.adviceLimitsAllClear};
+    setHeadline(words, brief.headline);
+    return words;
+}
+
+core::Brief briefSoFar(const Document& document)
 {
     const SharedAssessment result = document.assessment();
     core::Coverage coverage = document.coverage();
@@ -50,12 +88,13 @@ VerdictWords wordsSoFar(const Document& document)
         coverage.progress = core::Coverage::Progress::Stopped; // during the rehearsal
     }
 
-    VerdictWords words = wordVerdict(document.verdict(), coverage,
-                                     result != nullptr ? std::span(result->steps) : std::span<const core::Step>());
+    core::Brief brief = core::briefOf(document.verdict(), coverage,
+                                      result != nullptr ? std::span(result->steps) : std::span<const core::Step>(),
+                                      [](const core::Text& text) { return localized(text).toStdString(); });
     if (result != nullptr && result->verdict.notice) {
-        words.details << localized(core::fixesOf(result.get()).fixOf(result->findings[*result->verdict.notice]).how);
+        brief.details.push_back(core::fixesOf(result.get()).fixOf(result->findings[*result->verdict.notice]).how);
     }
-    return words;
+    return brief;
 }
 
 std::vector<const core::CaseIncident*> incidentsInView(const Document& document, const core::Assessment& result)
@@ -98,8 +137,7 @@ void leadWith(const core::Headline& headline, BarContent& bar)
     bar.label = localized(headline.label.banner);
     bar.mark = sign.mark;
     bar.words.look = sign.look;
-    bar.words.headline = localized(headline.text.whole());
-    bar.words.leadSize = localized(headline.text.lead).size();
+    setHeadline(bar.words, headline.text);
 }
 
 void leadWith(const core::CaseIncident& problem, BarContent& bar)
@@ -107,7 +145,7 @@ void leadWith(const core::CaseIncident& problem, BarContent& bar)
     leadWith(core::Headline{core::phraseOf(problem.title), core::labelOf(problem.first)}, bar);
 }
 
-void chooseHeadline(Document& document, const BarPlace& place, BarContent& bar)
+void chooseHeadline(Document& document, const core::Brief& brief, const BarPlace& place, BarContent& bar)
 {
     const SharedAssessment result = document.assessment();
     if (result == nullptr) {
@@ -120,24 +158,24 @@ void chooseHeadline(Document& document, const BarPlace& place, BarContent& bar)
     const core::CaseIncident* const ofAnother = showsAllReplicas ? problemOfAnyReplica(document) : nullptr;
 
     // An all-clear names what is in view if other parts of the case may have problems.
-    const QString allClearOfPart = VerdictBar::tr("No problems found in %1").arg(document.scopeTitle());
+    const core::Text part = core::sentence("%1", {core::arg::words(document.scopeTitle().toStdString())});
     const bool isPartOfMore =
         document.partition() != nullptr && (document.caseMap().brokers.size() > 1 || !document.caseProblems().empty());
 
     if (!lead.problems.empty()) {
         leadWith(lead.headline, bar);
+        bar.words.leadSize = localized(lead.headline.text.lead).size();
         bar.words.headline =
             paragraphOf({bar.words.headline, showsAllReplicas ? gapAfterCorruption(document) : QString()});
     } else if (ofAnother != nullptr) {
         leadWith(*ofAnother, bar);
         bar.words.adviceText.clear();
     } else if (document.isLogDir() && result->verdict.problem.severity) {
-        bar.words = wordScope(*result, inView, allClearOfPart);
-    } else if (bar.words.look == Look::Ok && isAllClearOfCopy(result.get())) {
-        bar.words = wordRepairedCopy();
+        bar.words = wordsOfBrief(core::briefOfSoundPart(*result, inView, part));
+    } else if (bar.words.look == Look::Ok && core::isAllClearOfCopy(result.get())) {
+        bar.words = wordsOfBrief(core::briefOfRepairedCopy());
     } else if (bar.words.look == Look::Ok && isPartOfMore) {
-        bar.words.leadSize = allClearOfPart.size() + 1; // with its full stop
-        bar.words.headline = withGivenUp(allClearOfPart, bar.words);
+        setHeadline(bar.words, core::allClearOfPart(part, brief.givenUp));
     }
     if (bar.words.look == Look::Ok && !result->verdict.problem.severity && lead.headline.colour) {
         bar.words.look = lookOf(*lead.headline.colour);
@@ -236,7 +274,7 @@ QString addStart(const Document& document, BarContent& bar)
     return bar.words.headline.contains(reason) ? QString() : reason;
 }
 
-void chooseButton(const Document& document, const QuickRebuild& rebuild, const BarPlace& place, VerdictWords& words)
+void chooseButton(const Document& document, const QuickRebuild& rebuild, const BarPlace& place, BarWords& words)
 {
     const SharedAssessment result = document.assessment();
     const bool canWrite = result != nullptr && document.isOnDisk() && !document.isLive();
@@ -274,7 +312,7 @@ bool pageHasButton(const Document& document, const QString& page, BarButton butt
 /// What limits the verdict, or what the user should know before the button.
 QString remarkOn(const Document& document, const BarContent& bar)
 {
-    const VerdictWords& words = bar.words;
+    const BarWords& words = bar.words;
     if (words.keepsAdvice || document.isLive() || !document.isAssessed()) {
         return words.adviceText;
     }
@@ -334,14 +372,19 @@ BarContent barContentOf(Document& document, const QuickRebuild& rebuild, const B
         return contentOfQuestion(document, *result);
     }
 
-    BarContent bar{.words = wordsSoFar(document), .offersReport = !document.isPrediction()};
+    const core::Brief brief = briefSoFar(document);
+    BarContent bar{.words = wordsOfBrief(brief), .offersReport = !document.isPrediction()};
+    bar.words.start = wordStart(document.verdict().startup);
+    bar.words.start.details += localizedAll(document.verdict().startup.notes);
+    bar.words.start.details.removeDuplicates();
+
     const bool listsAllProblems = place.page == u"overview" && !document.canGoUp();
     if (!listsAllProblems && document.isAssessed()) { // until then, a button may come and push the link aside
         for (const CaseProblem& problem : document.caseProblems()) {
             bar.elsewhere.push_back(problem.sign);
         }
     }
-    chooseHeadline(document, place, bar);
+    chooseHeadline(document, brief, place, bar);
     const QString followUps = addRepairs(document, bar);
     const QString start = addStart(document, bar);
     chooseButton(document, rebuild, place, bar.words);

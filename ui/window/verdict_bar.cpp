@@ -121,17 +121,17 @@ void VerdictBar::setContent(const BarContent& content)
 QString VerdictBar::primaryText() const
 {
     switch (words().button) {
-    case VerdictWords::Button::Plan:
+    case BarWords::Button::Plan:
         return words().count > 1 ? tr("Plan repair of %Ln partition(s)…", nullptr, words().count) : tr("Plan repair…");
-    case VerdictWords::Button::Rebuild:
+    case BarWords::Button::Rebuild:
         return words().count > 1 ? tr("Rebuild indexes") : tr("Rebuild index");
-    case VerdictWords::Button::ShowFix:
+    case BarWords::Button::ShowFix:
         return tr("Show fix");
-    case VerdictWords::Button::CheckAgain:
+    case BarWords::Button::CheckAgain:
         return tr("Check again");
-    case VerdictWords::Button::NextExercise:
+    case BarWords::Button::NextExercise:
         return tr("Next exercise");
-    case VerdictWords::Button::None:
+    case BarWords::Button::None:
         break;
     }
     return {};
@@ -152,8 +152,7 @@ void VerdictBar::refreshButtons()
     offerButton(crashed_, content_.no);
     crashed_->setToolTip(tr("These files are from a broker that crashed or was killed."));
 
-    const bool repairs =
-        words().button == VerdictWords::Button::Plan || words().button == VerdictWords::Button::Rebuild;
+    const bool repairs = words().button == BarWords::Button::Plan || words().button == BarWords::Button::Rebuild;
     offerButton(primary_, primaryText());
     primary_->setFont(bold(bodyFont()));
     primary_->setIcon(repairs ? icon(QStringLiteral("wrench"), Tint::OnAccent) : QIcon());

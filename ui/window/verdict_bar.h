@@ -5,7 +5,7 @@
 #include <QWidget>
 
 #include "core/broker/startup/start.h"
-#include "ui/document/verdict_words.h"
+#include "ui/document/start_words.h"
 #include "ui/widgets/icons.h"
 
 class QLabel;
@@ -16,8 +16,28 @@ namespace ui {
 
 class LinkButton;
 
+/// A core::Brief in the user's language.
+struct BarWords {
+    enum class Button : std::uint8_t { None, Plan, Rebuild, ShowFix, CheckAgain, NextExercise };
+
+    Look look = Look::Info;
+    QString headline = {};
+    qsizetype leadSize = 0; // of the headline, in characters; 0: all of it is its lead
+    QStringList details = {};
+    QString adviceText = {};
+    QStringList steps = {};
+    QStringList notChecked = {};
+    bool hasFinding = false;
+    StartWords start = {};
+    Button button = Button::None;
+    int count = 0; // of the partitions or indexes that the button is for, where it says so
+    QStringList loss = {};
+    QString givenUp = {};
+    bool keepsAdvice = false;
+};
+
 struct BarContent {
-    VerdictWords words = {};    // the headline, the button, and the rest for the tool tip
+    BarWords words = {};        // the headline, the button, and the rest for the tool tip
     QString label = {};         // before the headline: "DATA LOSS"
     ProblemMark mark = {};      // goes with the label
     QString warning = {};       // opens the second line in bold: "Do not start broker 1 yet."
@@ -37,14 +57,14 @@ public:
 
     void setContent(const BarContent& content);
     const BarContent& content() const { return content_; }
-    const VerdictWords& words() const { return content_.words; }
+    const BarWords& words() const { return content_.words; }
     QSize sizeHint() const override;
     QPushButton* primaryButton() const { return primary_; }
     /// Its owner fills it whenever it is about to show.
     QMenu* moreMenu() const;
 
 signals:
-    void pressed(ui::VerdictWords::Button button);
+    void pressed(ui::BarWords::Button button);
     void caseRequested();
     void reportRequested();
     void sourceStated(core::StartOptions::Source source);

@@ -7,9 +7,9 @@
 
 #include "ui/window/whereabouts.h"
 
+#include "core/diagnosis/answer/brief.h"
 #include "ui/document/names.h"
 #include "ui/document/recent.h"
-#include "ui/document/verdict_words.h"
 #include "ui/records/log_view.h"
 #include "ui/timeline/timeline_canvas.h"
 #include "ui/widgets/filter_field.h"
@@ -131,7 +131,8 @@ void keepRecentInStep(Recent& recent, Document& document)
     };
     QObject::connect(&document, &Document::stageChanged, &recent, noteChange);
     QObject::connect(&document, &Document::assessed, &recent, [&recent, &document] {
-        if (document.isAsGiven() && document.paths().size() == 1 && !isAllClearOfCopy(document.assessment().get())) {
+        if (document.isAsGiven() && document.paths().size() == 1 &&
+            !core::isAllClearOfCopy(document.assessment().get())) {
             recent.judged(document.path(), document.verdict().problem);
         }
     });

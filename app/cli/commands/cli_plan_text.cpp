@@ -9,11 +9,13 @@
 #include <fmt/format.h>
 
 #include "core/base/paragraph.h"
+#include "core/diagnosis/answer/loss_cells.h"
 #include "core/diagnosis/offsets/account_text.h"
 #include "core/diagnosis/offsets/affected_names.h"
 #include "core/diagnosis/replicas/replica_phrases.h"
 #include "core/io/path.h"
 #include "core/report/analyses/sheet.h"
+#include "core/report/command_output/loss_lines.h"
 #include "core/report/plan/listed_in_plan.h"
 #include "core/report/plan/plan_actions.h"
 #include "core/report/plan/plan_advice.h"
@@ -167,12 +169,32 @@ bool contradictsTheLoss(const core::PlanSummary& summary, const core::PlanSummar
            !replica.after.onlyRecords;
 }
 
+/// Returns false if the plan concerns the records of only one partition, whose accounts say more.
+bool printLossTable(Session& session, const core::PlanSummary& summary, std::span<const core::Finding> problems)
+{
+    const core::LossTable table = core::lossTableOfPlan(summary.affected, problems);
+    if (!table.isShown()) {
+        return false;
+    }
+    const std::size_t mostRows = session.arguments().verbose ? table.rows.size() : core::kMostLossRows;
+    for (const std::string& line :
+         core::lossLines(table, mostRows, session.streams().columns, session.wording(core::readable))) {
+        session.document().line(line);
+    }
+    session.document().line();
+    return true;
+}
+
 void printAccounts(Session& session, const core::PlanSummary& summary, std::span<const core::Finding> problems)
 {
+    // Below the table, an account is only news if the repair leaves fewer records than the table suggests.
+    const bool onlySurprising = printLossTable(session, summary, problems) && !session.arguments().verbose;
+
     constexpr std::size_t kMostReplicas = 3;
     std::vector<const core::PlanSummary::Replica*> replicas;
     for (const core::PlanSummary::Replica& replica : summary.replicas) {
-        if (!contradictsTheLoss(summary, replica)) {
+        const bool isWanted = !onlySurprising || !whyFewerRecords(summary, replica, problems).empty();
+        if (isWanted && !contradictsTheLoss(summary, replica)) {
             replicas.push_back(&replica);
         }
     }

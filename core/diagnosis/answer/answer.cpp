@@ -4,6 +4,9 @@
 #include <set>
 
 #include "core/diagnosis/answer_types/loss_words.h"
+#include "core/diagnosis/catalogue/named_facts.h"
+#include "core/diagnosis/follow_up/follow_up.h"
+#include "core/diagnosis/headlines/problem_words.h"
 #include "core/diagnosis/headlines/source_question.h"
 #include "core/diagnosis/incidents/first_minutes.h"
 #include "core/diagnosis/permission/permission_words.h"
@@ -36,6 +39,76 @@ std::vector<Step> stepsInScope(const Assessment& assessment, const Answer& answe
     return steps;
 }
 
+/// The gaps of an accepted loss stay in the log, also once no follow-up tells of them any more.
+Text givenUpWithoutFollowUp(const Assessment& assessment)
+{
+    const auto tellsLoss = [](const FollowUp& each) {
+        return each.source == FollowUp::Source::Repair &&
+               std::ranges::count(each.records.entries, Aftermath::Lost, aftermathOf) > 0;
+    };
+    const bool isTold = assessment.followUps != nullptr && std::ranges::any_of(assessment.followUps->open, tellsLoss);
+    return isTold ? Text() : givenUpSentence(assessment.verdict.affected());
+}
+
+Text allClearWithScope(const Assessment& assessment)
+{
+    const Verdict& verdict = assessment.verdict;
+    Text words = followedBy(sentence(TR("%1."), {verdict.problem.title}), givenUpWithoutFollowUp(assessment));
+    for (const Text& limit : verdict.complete ? verdict.scope : std::span<const Text>()) {
+        words = followedBy(words, limit);
+    }
+    return words;
+}
+
+Text outlookOfAllClear(const Assessment& assessment, const std::string& loader)
+{
+    if (!assessment.verdict.complete) {
+        return assessment.verdict.action.explanation;
+    }
+    if (assessment.verdict.startup.rating != Rating::Healthy || loader.empty()) {
+        return {};
+    }
+    if (assessment.coverage.partitions == 0) { // a wiped disk or a wrong path looks the same
+        return sentence(TR("There is no partition here. If you expected some, first "
+                           "compare this path with the broker's log.dirs."));
+    }
+    return sentence(assessment.outlook.clean ? TR("%1 can load these files.")
+                                             : TR("%1 can load these files after log recovery."),
+                    {arg::name(loader)});
+}
+
+/// Only where everything was read, and the worst problem is milder than a loss.
+bool showsThatNothingIsLost(const Assessment& assessment)
+{
+    const auto isMild = [](const CaseIncident& each) { return !isWorseThan(each.first.severity, Severity::Degraded); };
+    const auto missesRecords = [](const Finding& each) {
+        return provesMissingRecords(each) || (isProblem(each) && each.has(Trait::DependsOnSettings));
+    };
+    return assessment.verdict.complete && assessment.verdict.affected().partitions.empty() &&
+           assessment.deletions == nullptr && std::ranges::all_of(assessment.incidents, isMild) &&
+           std::ranges::none_of(assessment.findings, missesRecords);
+}
+
+/// `possibleFailure` is for a log dir without its top-level files, whose last shutdown is unknown.
+Text possibleFailureSentence(const StartOutlook& outlook)
+{
+    const bool canFail = !outlook.failure && !outlook.possibleFailure.empty();
+    return canFail ? sentence(TR("Startup can fail after an unclean shutdown. %1"), {outlook.possibleFailure}) : Text();
+}
+
+/// What the predicted startup adds to the titles of the problems.
+void addRemarksOfTerminal(Answer& answer, const Assessment& assessment)
+{
+    const StartOutlook& outlook = assessment.outlook;
+    answer.remarks = {givenUpWithoutFollowUp(assessment), possibleFailureSentence(outlook)};
+
+    // The first detail is the reason for the failure. The second, if there is one, is about the next attempt.
+    const std::vector<Text>& details = assessment.verdict.startup.details;
+    if (outlook.failure && outlook.retry == StartPrediction::Outcome::Started && details.size() > 1) {
+        answer.remarks.push_back(details.back());
+    }
+}
+
 void addRemarksOnStartup(Answer& answer, const Assessment& assessment)
 {
     const StartOutlook& outlook = assessment.outlook;
@@ -46,10 +119,7 @@ void addRemarksOnStartup(Answer& answer, const Assessment& assessment)
         remarks.push_back(discardSentence(discarded));
     }
 
-    // `possibleFailure` is for a log dir without its top-level files, whose last shutdown is unknown.
-    if (!outlook.failure && !outlook.possibleFailure.empty()) {
-        remarks.push_back(sentence(TR("Startup can fail after an unclean shutdown. %1"), {outlook.possibleFailure}));
-    }
+    remarks.push_back(possibleFailureSentence(outlook));
 
     // That a broker starts is no comfort if it then loses records.
     const bool isMilderThanLoss =
@@ -107,13 +177,21 @@ Answer answerOf(const Assessment& assessment, const AnswerRequest& request)
 
     answer.steps = stepsInScope(assessment, answer, request);
     answer.stepsAreForOrigin = assessment.stepsAreForOrigin;
-    answer.onlyCopyNote = assessment.onlyCopyNote;
     answer.safeStart = permissionBelowSteps(assessment);
     answer.requests = assessment.requests;
 
     if (isReport) {
         addRemarksOfReport(answer, assessment);
+    } else if (request.reader == AnswerReader::Terminal) {
+        addRemarksOfTerminal(answer, assessment);
     }
+    std::erase_if(answer.remarks, [](const Text& each) { return each.empty(); });
+
+    if (answer.problems.empty()) {
+        answer.allClear = allClearWithScope(assessment);
+        answer.afterAllClear = outlookOfAllClear(assessment, request.loader);
+    }
+    answer.losesNothing = showsThatNothingIsLost(assessment);
     answer.limits = assessment.verdict.notChecked;
     std::erase_if(answer.limits, [&answer](const Text& each) { return std::ranges::count(answer.remarks, each) > 0; });
     return answer;

@@ -14,19 +14,22 @@ struct AnswerRequest {
     AnswerReader reader = AnswerReader::Terminal;
     AnswerScope scope = {};
     Translate translate = inEnglish;
+    std::string loader = {}; // "Kafka 3.9"; with it, an all-clear says that this can load the files
 };
 
 struct Answer : Lead {
     /// Whether the brokers may start with their files as they are, the worst first.
     std::vector<Text> permission = {};
-    /// For a report, which has them below its headline: the permission, and what else the headline leaves open.
+    /// What the headline leaves open. A report has the permission among them, and a terminal has them after the steps.
     std::vector<Text> remarks = {};
+    Text allClear = {};            // without a problem: the verdict, with an accepted loss and what it does not cover
+    Text afterAllClear = {};       // what a broker makes of the files, or why the check is not complete
+    bool losesNothing = false;     // all was read, and the problems cost no records
     bool asksForSource = false;    // the steps hold only if the answer to the question about a copy is no
     bool lossAwaitsAnswer = false; // and so do the records
 
-    std::vector<Step> steps = {};
+    std::vector<Step> steps = {}; // answer_steps.h words them
     bool stepsAreForOrigin = false;
-    Text onlyCopyNote = {};
     Text safeStart = {};             // below the steps
     std::vector<Step> requests = {}; // likewise: the calls of the collector
 

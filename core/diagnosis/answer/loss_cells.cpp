@@ -16,6 +16,7 @@ struct RowOutcomeWords {
 constexpr auto kRowOutcomeWords = std::to_array<RowOutcomeWords>({
     {RowOutcome::Unknown, "", ""},
     {RowOutcome::Lost, "lost", TR("Lost")},
+    {RowOutcome::LostButRestSaved, "lost", TR("Lost; the rest is saved")},
     {RowOutcome::Unreadable, "unreadable", TR("Unreadable on this disk")},
     {RowOutcome::Rescued, "rescued", TR("Probably rescued")},
     {RowOutcome::Discarded, "discarded", TR("Discarded")},

@@ -62,18 +62,6 @@ RowOutcome outcomeOfEntry(const AffectedEntry& entry)
     return wereUnreadable ? RowOutcome::Restored : RowOutcome::Saved;
 }
 
-/// A side stays open unless each range has it, since the reader may send the records of these times again.
-void addWriteTimes(LossRow& row, std::span<const DatedSpan> spans)
-{
-    if (spans.empty()) {
-        return;
-    }
-    row.firstWritten = std::ranges::min(spans, {}, &DatedSpan::first).first;
-    if (std::ranges::min(spans, {}, &DatedSpan::last).last) {
-        row.lastWritten = std::ranges::max(spans, {}, &DatedSpan::last).last;
-    }
-}
-
 /// The first finding of a problem in one partition.
 struct ProblemInPartition {
     const CaseIncident* incident = nullptr;
@@ -307,6 +295,17 @@ void LossRow::add(const LossRow& other)
     exportable += std::min(other.exportable, INT64_MAX - exportable);
 }
 
+void LossRow::setWriteTimes(std::span<const DatedSpan> spans)
+{
+    if (spans.empty()) {
+        return;
+    }
+    firstWritten = std::ranges::min(spans, {}, &DatedSpan::first).first;
+    if (std::ranges::min(spans, {}, &DatedSpan::last).last) {
+        lastWritten = std::ranges::max(spans, {}, &DatedSpan::last).last;
+    }
+}
+
 std::int64_t LossTable::lostBy(std::size_t incident) const
 {
     const auto own = lostByIncident.find(incident);
@@ -327,6 +326,7 @@ LossRow recordsOfRow(const AffectedPartition& partition)
     LossRow row{.partition = partition.name};
     std::vector<DatedSpan> written;
     std::set<std::string> groups;
+    bool savesAllAtRisk = true;
     bool mayBeWhole = partition.assumesCrash; // a copy of a running broker, or a follower, has such an end too
     for (const AffectedEntry& entry : partition.entries) {
         mayBeWhole = mayBeWhole || !entry.isInFigures;
@@ -338,6 +338,7 @@ LossRow recordsOfRow(const AffectedPartition& partition)
         }
         if (!isInLostColumn(entry)) {
             row.atRisk += entry.records();
+            savesAllAtRisk = savesAllAtRisk && endsIntact(entry.after);
             continue;
         }
 
@@ -350,12 +351,45 @@ LossRow recordsOfRow(const AffectedPartition& partition)
         groups.insert(entry.groupsBefore.begin(), entry.groupsBefore.end());
     }
 
+    if (row.outcome == RowOutcome::Lost && row.atRisk.count() > 0 && savesAllAtRisk) {
+        row.outcome = RowOutcome::LostButRestSaved;
+    }
     if (partition.openEnd && !mayBeWhole) {
         row.lost += RecordCount(0, CountBound::AtLeast);
     }
-    addWriteTimes(row, written);
+    row.setWriteTimes(written);
     row.unreadBy.assign(groups.begin(), groups.end());
     return row;
+}
+
+LossTable lossTableOfPlan(const AffectedRecords& planned, std::span<const Finding> problems)
+{
+    std::map<std::string, const Finding*> worst; // by partition
+    for (const Finding& problem : problems) {
+        const Finding*& known = worst[lastName(problem.partition())];
+        if (known == nullptr || isWorseThan(problem.severity, known->severity)) {
+            known = &problem;
+        }
+    }
+
+    LossTable table{.total = {.place = sentence(TR("Total"))}};
+    for (const AffectedPartition* const partition : planned.worstFirst()) {
+        LossRow row = recordsOfRow(*partition);
+        if (!row.hasRecords()) {
+            continue;
+        }
+        row.place = sentence("%1", {arg::path(partition->name)});
+        if (row.hasDestroyedEnd) {
+            row.happened = sentence(TR("A crash destroyed the end of the log"));
+        } else if (const Finding* const cause = worst[partition->name]) {
+            row.happened = titleOfCause(*cause, /*account=*/nullptr);
+        }
+        table.total.add(row);
+        table.rows.push_back(std::move(row));
+    }
+    std::ranges::stable_sort(table.rows, std::greater(), [](const LossRow& row) { return row.lost.count(); });
+    table.partitions = table.rows.size();
+    return table;
 }
 
 LossTable lossTableOf(const Assessment& assessment, std::span<const CaseIncident* const> problems,

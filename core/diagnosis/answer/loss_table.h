@@ -17,6 +17,7 @@ using AnswerScope = std::function<bool(std::size_t finding)>;
 enum class RowOutcome : std::uint8_t {
     Unknown, // the steps are not known yet, or decide nothing
     Lost,
+    LostButRestSaved, // the steps keep those that are at risk
     Unreadable,
     Rescued, // if the broker still has their files open
     Discarded,
@@ -47,6 +48,8 @@ struct LossRow {
     bool hasRecords() const { return lost.count() > 0 || atRisk.count() > 0; }
     /// Adds the counts of another row.
     void add(const LossRow& other);
+    /// A side stays open unless each range has it, since the reader may send the records of these times again.
+    void setWriteTimes(std::span<const DatedSpan> spans);
 };
 
 struct LossTable {
@@ -68,6 +71,9 @@ struct LossTable {
 /// `problems` are those in `scope`, worst first. There must be some.
 LossTable lossTableOf(const Assessment& assessment, std::span<const CaseIncident* const> problems,
                       const AnswerScope& scope);
+
+/// `planned` says what a plan makes of the records, and `problems` are those that it was made for.
+LossTable lossTableOfPlan(const AffectedRecords& planned, std::span<const Finding> problems);
 
 /// The counts of a row, without its problem.
 LossRow recordsOfRow(const AffectedPartition& partition);

@@ -18,11 +18,8 @@
 
 #include "core/base/escape.h"
 #include "core/base/paragraph.h"
-#include "core/base/whole_name.h"
-#include "core/diagnosis/answer/answer.h"
+#include "core/diagnosis/answer/answer_steps.h"
 #include "core/diagnosis/answer/loss_cells.h"
-#include "core/diagnosis/answer_types/listed_steps.h"
-#include "core/diagnosis/answer_types/loss_words.h"
 #include "core/diagnosis/catalogue/finding_draft.h"
 #include "core/diagnosis/catalogue/finding_sets.h"
 #include "core/diagnosis/catalogue/named_facts.h"
@@ -170,10 +167,10 @@ public:
         : assessment_(assessment)
         , verdict_(assessment.verdict)
         , layout_(layout)
-        , answer_(answerOf(assessment, {.reader = AnswerReader::Terminal}))
+        , answer_(answerOf(assessment, {.reader = AnswerReader::Terminal, .loader = layout.loader}))
         , answers_(printedAnswers(assessment))
         , question_(assessment.question.get())
-        , listing_(listingOf(steps_))
+        , listing_(answerStepsOf(assessment, steps_, {.reader = AnswerReader::Terminal}))
     {
         for (const CaseIncident& incident : assessment.incidents) {
             if (!incident.isProblem()) {
@@ -234,21 +231,13 @@ private:
                 say(saysInferred ? TR("%1 (inferred)") : "%1", {arg::text(labelOf(first).banner)}) + "  ", 2};
     }
 
-    /// With `namesPartition`, a step about one partition starts with its name, unless its text has the name already.
-    Paragraph stepParagraph(const Step& step, const std::string& number, bool namesPartition) const
+    Paragraph stepParagraph(const AnswerStep& step) const
     {
-        std::string text = step.loses.empty() ? say(step.text) : joinedSentences({step.text, lossSentence(step.loses)});
-        if (step.endsOutage && answer_.stepsAreForOrigin) {
-            text = joinedSentences({sentence("%1", {arg::words(text)}), sentence(TR("This ends the outage."))});
-        }
-        if (!step.command.empty() && step.loses.empty() && step.note.empty()) {
+        std::string text = say(followedBy(followedBy(step.instruction(), step.loses), step.outcome));
+        if (step.hasCommand() && step.loses.empty() && step.note.empty() && step.noteWithCommand.empty()) {
             endWithColon(text);
         }
-        if (const std::string place = escapeName(lastName(step.partition));
-            namesPartition && !step.isShared() && !place.empty() && !hasWholeName(text, place)) {
-            text = say(TR("%1: %2"), {arg::name(place), arg::words(text)});
-        }
-        const std::string lead = fmt::format("  {}. ", number);
+        const std::string lead = fmt::format("  {}. ", step.number);
         return {text, Tone::Plain, lead, lead.size()};
     }
 
@@ -398,16 +387,6 @@ private:
         });
     }
 
-    /// The gaps of an accepted loss stay in the log, also once no follow-up tells of them any more.
-    Text givenUpWithoutFollowUp() const
-    {
-        const auto tellsLoss = [](const FollowUp& each) {
-            return each.source == FollowUp::Source::Repair &&
-                   std::ranges::count(each.records.entries, Aftermath::Lost, aftermathOf) > 0;
-        };
-        return std::ranges::any_of(openFollowUps(), tellsLoss) ? Text() : givenUpSentence(verdict_.affected());
-    }
-
     void insertFollowUps(Paragraphs& screen, Paragraphs::iterator before) const
     {
         Paragraphs block;
@@ -454,7 +433,7 @@ private:
         if (isOfSecondProblem && isQuestionOfSource(*problems_.front()) && headline != screen.end()) {
             headline = std::find_if(headline + 1, screen.end(), isTitleParagraph);
         }
-        const auto steps = std::ranges::find(screen, say(listing_.title()), &Paragraph::text);
+        const auto steps = std::ranges::find(screen, say(listing_.title), &Paragraph::text);
         const bool wouldHideSteps =
             layout_.columns > 0 && !problems_.empty() && steps != screen.end() &&
             heightOf(Paragraphs(screen.begin(), steps)) + heightOf(block) > kLinesBeforeSteps + 1;
@@ -531,20 +510,7 @@ private:
         return paragraphs;
     }
 
-    std::string scopedTitle() const
-    {
-        std::string title = say(TR("%1."), {verdict_.problem.title});
-        if (const Text givenUp = givenUpWithoutFollowUp(); !givenUp.empty()) {
-            title = spacedAfter(title, say(givenUp));
-        }
-        const bool hasScope = verdict_.complete && !verdict_.scope.empty();
-        return hasScope ? spacedAfter(title, joinedSentences(verdict_.scope)) : title;
-    }
-
-    std::string titleOfAllClear() const
-    {
-        return layout_.safeStart.empty() ? scopedTitle() : spacedAfter(scopedTitle(), say(layout_.safeStart));
-    }
+    std::string titleOfAllClear() const { return say(followedBy(answer_.allClear, layout_.safeStart)); }
 
     /// `shownNotes`: how many notes follow that are the real answer, rather than an aside.
     std::string allClear(std::size_t shownNotes) const
@@ -554,16 +520,8 @@ private:
             text = spacedAfter(text, say(TR("However, the following notes may explain your symptoms.")));
             return shownNotes == notes_.size() ? text : spacedAfter(text, notesCount());
         }
-        const bool canLoad = verdict_.startup.rating == Rating::Healthy && !layout_.loader.empty() && verdict_.complete;
-        if (canLoad && assessment_.coverage.partitions == 0) { // a wiped disk or a wrong path looks the same
-            text = spacedAfter(text, say(TR("There is no partition here. If you expected some, first "
-                                            "compare this path with the broker's log.dirs.")));
-        } else if (canLoad) {
-            text = spacedAfter(text, say(assessment_.outlook.clean ? TR("%1 can load these files.")
-                                                                   : TR("%1 can load these files after log recovery."),
-                                         {arg::name(layout_.loader)}));
-        } else if (!verdict_.complete && !verdict_.action.explanation.empty()) {
-            text = spacedAfter(text, say(verdict_.action.explanation));
+        if (!answer_.afterAllClear.empty()) {
+            text = spacedAfter(text, say(answer_.afterAllClear));
         }
         const std::string notes = notesCount();
         return notes.empty() ? text : spacedAfter(text, notes);
@@ -583,7 +541,7 @@ private:
     Paragraphs withOpenQuestions() const
     {
         Paragraphs out = whatWasRead();
-        out.insert(out.end(), {{}, {scopedTitle(), Tone::Strong}});
+        out.insert(out.end(), {{}, {say(answer_.allClear), Tone::Strong}});
         out.push_back(indentedParagraph(joinedSentences(verdict_.notChecked), Tone::Warning));
         if (answer_.requests.empty()) {
             out.push_back(indentedParagraph(say(verdict_.action.explanation), Tone::Plain));
@@ -875,17 +833,6 @@ private:
         }
     }
 
-    /// What the reader must know before the first command.
-    Text aboutCommands() const
-    {
-        const bool printsCommand = !std::ranges::all_of(steps_, [](const Step& step) { return step.command.empty(); });
-        if (answer_.onlyCopyNote.empty() || !printsCommand) {
-            return listing_.setUp;
-        }
-        const Text onHost = sentence(TR("For the commands on the broker's host, run seglens report."));
-        return followedBy(followedBy(answer_.onlyCopyNote, onHost), listing_.setUp);
-    }
-
     /// Only the details of incidents give way on a small screen. The steps are all listed, with the same numbers.
     void addSteps(Paragraphs& out) const
     {
@@ -894,19 +841,19 @@ private:
         }
         addPermission(out);
         if (!steps_.empty()) {
-            out.push_back({say(listing_.title()), Tone::Strong});
+            out.push_back({say(listing_.title), Tone::Strong});
         }
 
         // Where the set-up would push a hold or a stop off the first screen, it waits for the first command.
-        const Paragraph setUp{.text = say(aboutCommands()), .lead = " ", .indent = 1};
+        const Paragraph setUp{.text = say(listing_.setUp), .lead = " ", .indent = 1};
         const bool fitsAbove = layout_.columns == 0 || heightOf(out) + heightOf({setUp}) <= kLinesBeforeSteps;
         bool isSetUp = setUp.text.empty();
-        for (const ListedStep& listed : listing_.steps) {
-            if (!isSetUp && (fitsAbove || !listed.step().command.empty())) {
+        for (const AnswerStep& step : listing_.list) {
+            if (!isSetUp && (fitsAbove || step.hasCommand())) {
                 out.push_back(setUp);
                 isSetUp = true;
             }
-            addStep(out, listed);
+            addStep(out, step);
         }
 
         if (const Text& safeStart = answer_.safeStart; !safeStart.empty()) {
@@ -917,46 +864,32 @@ private:
         }
     }
 
-    void addStep(Paragraphs& out, const ListedStep& listed) const
+    void addStep(Paragraphs& out, const AnswerStep& step) const
     {
-        const Step& step = listed.step();
-        if (!listed.heading.empty()) {
-            out.push_back({.text = say(listed.heading), .lead = " "});
-        }
-        out.push_back(stepParagraph(step, listed.number, problems_.size() > 1 && listed.places.size() == 1));
+        const auto addBelow = [&](const Text& text, Tone tone = Tone::Plain, bool wraps = true) {
+            if (!text.empty()) {
+                out.push_back({.text = say(text), .tone = tone, .lead = "     ", .indent = 5, .wraps = wraps});
+            }
+        };
+        const auto addCommand = [&](const std::string& command) {
+            if (!command.empty()) {
+                out.push_back(commandParagraph(say("%1", {arg::words(command)}), "       "));
+            }
+        };
 
-        // A command that is pasted without its last line would lack the bound of its loss. Above the step's own
-        // command, it would be taken for that.
-        const std::string note = step.note.empty() ? "" : say(step.note);
-        const bool noteHasCommand = note.find(" --only-offsets ") != std::string::npos;
-        if (!note.empty() && !noteHasCommand) {
-            out.push_back({.text = note, .lead = "     ", .indent = 5});
+        if (!step.heading.empty()) {
+            out.push_back({.text = say(step.heading), .lead = " "});
         }
-        for (const Step& place : listed.places) {
-            if (const Text label = listed.labelOf(place); !label.empty()) {
-                out.push_back({.text = say(label), .tone = Tone::Dim, .lead = "     "});
-            }
-            if (!place.command.empty()) {
-                out.push_back(commandParagraph(commandOf(place), "       "));
-            }
+        out.push_back(stepParagraph(step));
+        addBelow(step.note);
+        for (const StepRun& run : step.runs) {
+            addBelow(run.label, Tone::Dim);
+            addCommand(run.command);
         }
-        if (const std::vector<std::string> replays = listed.replays(); !replays.empty()) {
-            out.push_back({.text = say(replayLabel()), .lead = "     ", .indent = 5});
-            for (const std::string& replay : replays) {
-                out.push_back(commandParagraph(say("%1", {arg::words(replay)}), "       "));
-            }
-        }
-        if (noteHasCommand) {
-            out.push_back({.text = note, .lead = "     ", .indent = 5, .wraps = false});
-        }
-
-        const bool repairsOnlyCopy =
-            !answer_.onlyCopyNote.empty() && std::ranges::count(steps_, StepSpec::Repair, &Step::kind) > 0;
-        if (repairsOnlyCopy && step.startsBroker) {
-            const char* const warning =
-                TR("A repair of this copy does not count. Before any start, do the same on the broker's own files.");
-            out.push_back({.text = say(warning), .tone = Tone::Warning, .lead = "     ", .indent = 5});
-        }
+        addBelow(step.replays.empty() ? Text() : replayLabel());
+        std::ranges::for_each(step.replays, addCommand);
+        addBelow(step.noteWithCommand, Tone::Plain, /*wraps=*/false);
+        addBelow(step.warning, Tone::Warning);
     }
 
     /// The likely cause has a line of its own, so that it is not read as part of the proof.
@@ -994,23 +927,6 @@ private:
         out.push_back({.text = placeOf(incident), .tone = Tone::Dim, .lead = "  ", .wraps = false});
     }
 
-    /// What the predicted startup adds to the titles.
-    void addStartup(Paragraphs& out) const
-    {
-        const NextStartup& startup = verdict_.startup;
-        const StartOutlook& outlook = assessment_.outlook;
-        if (const Text givenUp = givenUpWithoutFollowUp(); !givenUp.empty()) {
-            out.push_back({say(givenUp)});
-        }
-        if (!outlook.failure && !outlook.possibleFailure.empty()) {
-            out.push_back({say(TR("Startup can fail after an unclean shutdown. %1"), {outlook.possibleFailure})});
-        }
-        // The first detail is the reason for the failure. The second, if there is one, is about the next attempt.
-        if (outlook.failure && outlook.retry == StartPrediction::Outcome::Started && startup.details.size() > 1) {
-            out.push_back({say(startup.details.back())});
-        }
-    }
-
     /// What follows the incidents and their steps.
     Paragraphs ending() const
     {
@@ -1018,7 +934,9 @@ private:
         if (question_ == nullptr) { // it would call offsets missing that a copy has only missed
             addOffsetSummary(out);
         }
-        addStartup(out);
+        for (const Text& remark : answer_.remarks) {
+            out.push_back({say(remark)});
+        }
 
         // A failure that only the server log shows can have its cause in a note, such as a topic that was deleted.
         const bool isOnlyLogged = !problems_.empty() && causeOf(*problems_.front()).has(Trait::Logged);
@@ -1076,8 +994,8 @@ private:
     {
         std::ranges::copy(remainingTitles(listed), std::back_inserter(top));
         addPermission(top);
-        if (const Text setUp = aboutCommands(); !setUp.empty()) {
-            top.push_back({say(setUp)});
+        if (!listing_.setUp.empty()) {
+            top.push_back({say(listing_.setUp)});
         }
         return layout_.columns > 0 && !steps_.empty() && heightOf(top) > kLinesBeforeSteps;
     }
@@ -1099,7 +1017,7 @@ private:
 
     bool showsFirstStep(const Paragraphs& screen) const
     {
-        const auto steps = std::ranges::find(screen, say(listing_.title()), &Paragraph::text);
+        const auto steps = std::ranges::find(screen, say(listing_.title), &Paragraph::text);
         return layout_.columns == 0 || heightOf(Paragraphs(screen.begin(), steps)) <= kLinesBeforeSteps;
     }
 
@@ -1176,7 +1094,7 @@ private:
     std::vector<LogAnswer> answers_; // to the lines of the server logs
     const SourceQuestion* question_; // null if nothing is asked
     const std::vector<Step>& steps_ = answer_.steps;
-    StepListing listing_; // of those
+    AnswerSteps listing_; // of those
     const std::vector<const CaseIncident*>& problems_ = answer_.problems;
     std::vector<const CaseIncident*> notes_;
 };

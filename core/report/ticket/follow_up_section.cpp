@@ -7,8 +7,10 @@
 #include "core/base/paragraph.h"
 #include "core/diagnosis/catalogue/check_row.h"
 #include "core/diagnosis/follow_up/follow_up_words.h"
+#include "core/diagnosis/offsets/affected_names.h"
 #include "core/diagnosis/replicas/replica_phrases.h"
 #include "core/report/plan/damage_phrases.h"
+#include "core/report/ticket/past_losses.h"
 
 namespace core {
 
@@ -153,6 +155,68 @@ void addLossesToTable(ReportAnswer& answer, std::span<const FollowUp> followUps)
     answer.story.loss = lost.count() > 0 ? permanentLossSentence(lost) : followUpTotal(followUps);
 }
 
+std::vector<Text> titlesOfProblems(std::span<const PastRepair> repairs)
+{
+    std::vector<Text> titles;
+    for (const PastRepair& repair : repairs) {
+        for (const std::string& id : repair.problems) {
+            const CheckInfo* const check = findCheck(id);
+            if (check != nullptr && std::ranges::count(titles, sentence(check->title)) == 0) {
+                titles.push_back(sentence(check->title));
+            }
+        }
+    }
+    return titles;
+}
+
+/// "The files of kafka-1 had this problem: corrupt batch header." Only merged results know the hosts.
+Text formerProblemsSentence(std::span<const PastRepair> repairs, const std::vector<Text>& titles)
+{
+    constexpr std::size_t kMostNamed = 4;
+    if (titles.empty()) {
+        return {};
+    }
+    std::vector<Text> hosts;
+    for (const PastRepair& repair : repairs) {
+        const Text host = repair.host.empty() ? sentence(TR("the broker")) : sentence("%1", {arg::name(repair.host)});
+        if (!repair.problems.empty() && std::ranges::count(hosts, host) == 0) {
+            hosts.push_back(host);
+        }
+    }
+    std::vector<Text> clauses(titles.size());
+    std::ranges::transform(titles, clauses.begin(),
+                           [](const Text& title) { return sentence("%1", {arg::afterComma(title)}); });
+    return sentence(titles.size() == 1 ? TR("The files of %1 had this problem: %2.")
+                                       : TR("The files of %1 had these problems: %2."),
+                    {listPhrase(hosts, kMostNamed), listPhrase(clauses, kMostNamed)});
+}
+
+/// A stored result does not say which problem lay in which partition, unless there was only one.
+void addFormerDamage(RepairStory& story, const std::vector<FollowUp>& followUps, const std::vector<Text>& problems)
+{
+    for (const FollowUp& followUp : countedOnce(followUps)) {
+        RecordCount records;
+        OffsetSet offsets;
+        for (const AffectedEntry& entry : followUp.records.entries) {
+            if (entry.state < RecordState::Unproven && !entry.isAboveWatermark) {
+                records += entry.records();
+                offsets = offsets | entry.offsets;
+            }
+        }
+        if (followUp.source != FollowUp::Source::Repair || offsets.empty()) {
+            continue;
+        }
+
+        const Text cause = problems.size() == 1 ? problems.front() : plainCauseOf(followUp.records);
+        story.causes.emplace(followUp.records.name, cause);
+        if (story.happened.size() < kMostFollowUpsOnFront) {
+            const Text place = sentence(TR("%1 of %2"), {offsetsPhrase(offsets), arg::path(followUp.records.name)});
+            story.happened.push_back({OffsetState::Corrupt, sentence(TR("%1."), {cause}),
+                                      sentence(TR("This made %1 unreadable at %2."), {recordsPhrase(records), place})});
+        }
+    }
+}
+
 } // namespace
 
 bool hasFollowUpOfLoss(const Assessment& assessment)
@@ -167,29 +231,36 @@ void addFollowUps(ReportAnswer& answer, const Assessment& assessment)
         if (const Text exported = exportedRecords(all, kMostFollowUpRangesOnFront); !exported.empty()) {
             answer.remarks.push_back(exported);
         }
+        if (answer.problems.empty()) {
+            answer.table = tableOfPastLosses(answer, all);
+        }
         return;
+    }
+
+    if (answer.problems.empty()) {
+        addLossesToTable(answer, all);
+        answer.table = tableOfPastLosses(answer, all);
+        answer.story.loss = followedBy(answer.story.loss, beyondTotalSentence(all));
+        if (answer.headline.colour != Severity::Loss) {
+            answer.headline.colour = std::ranges::any_of(all, mayHaveLostRecords) ? Severity::Loss : Severity::Wrong;
+        }
     }
 
     Text lastAdvice;
     for (const FollowUp& followUp : std::span(all).first(std::min(all.size(), kMostFollowUpsOnFront))) {
         const auto [first, then] = followUpAdvice(followUp);
         const Text advice = std::exchange(lastAdvice, first) == first ? Text() : followedBy(first, then);
+        const bool isRowOfTable = answer.problems.empty() && answer.table.isShown() && !followUp.records.openEnd &&
+                                  aftermathOf(followUp.records.entries.front()) == Aftermath::Lost;
+        const Text details = isRowOfTable ? followUpEvent(followUp) : detailsOfFollowUp(followUp);
         answer.story.followUps.push_back({mayHaveLostRecords(followUp) ? OffsetState::GivenUp : OffsetState::Readable,
                                           followUpRecords(followUp, kMostFollowUpRangesOnFront),
-                                          followedBy(detailsOfFollowUp(followUp), advice)});
+                                          followedBy(details, advice)});
     }
     if (all.size() > kMostFollowUpsOnFront) {
         answer.story.followUps.push_back(
             {OffsetState::GivenUp, sentence(TR("There are %1 follow-ups in all."), {arg::count(std::ssize(all))}),
              sentence(TR("The full report lists them."))});
-    }
-
-    if (answer.problems.empty()) {
-        addLossesToTable(answer, all);
-        answer.story.loss = followedBy(answer.story.loss, beyondTotalSentence(all));
-        if (answer.headline.colour != Severity::Loss) {
-            answer.headline.colour = std::ranges::any_of(all, mayHaveLostRecords) ? Severity::Loss : Severity::Wrong;
-        }
     }
 }
 
@@ -202,19 +273,10 @@ void addPastRepairs(ReportAnswer& answer, const Assessment& assessment)
     std::vector<PastRepair> repairs = assessment.followUps->repairs;
     std::ranges::stable_sort(repairs, std::greater(), &PastRepair::time);
 
-    std::vector<Text> problems;
-    for (const PastRepair& repair : repairs) {
-        for (const std::string& id : repair.problems) {
-            const CheckInfo* const check = findCheck(id);
-            if (check != nullptr && std::ranges::count(problems, sentence(check->title)) == 0) {
-                problems.push_back(sentence(check->title));
-            }
-        }
-    }
     if (answer.story.found.empty() && answer.problems.empty()) {
-        for (const Text& title : std::span(problems).first(std::min(problems.size(), kMostRepairs))) {
-            answer.story.found = followedBy(answer.story.found, sentence(TR("%1."), {title}));
-        }
+        const std::vector<Text> problems = titlesOfProblems(repairs);
+        answer.story.found = formerProblemsSentence(repairs, problems);
+        addFormerDamage(answer.story, assessment.followUps->open, problems);
     }
 
     for (const PastRepair& repair : std::span(repairs).first(std::min(repairs.size(), kMostRepairs))) {

@@ -8,6 +8,7 @@
 #include "core/base/whole_name.h"
 #include "core/broker/fetch/fetch_effect.h"
 #include "core/case/server_log/quote_text.h"
+#include "core/diagnosis/answer_types/step_command.h"
 #include "core/diagnosis/catalogue/finding_sets.h"
 #include "core/diagnosis/replicas/replica_phrases.h"
 #include "core/io/path.h"
@@ -142,12 +143,19 @@ Text intactPartitionsSentence(const ReportAnswer& answer, const Report& report)
                : Text();
 }
 
+bool runsSeglensHere(const AnswerStep& step)
+{
+    return std::ranges::any_of(step.sources, [](const Step& each) {
+        return !each.hostOfBroker && commandOfStep(each).tool == Command::Tool::Seglens;
+    });
+}
+
 void addWhereToRun(ReportAnswer& answer, const Report& report)
 {
     // The page shortens local paths, also in commands, so it has to say where those work. The paths of the data come
     // first in `localPaths`, and all count from one folder.
     const bool shortensPaths = !report.showsPaths && !report.localPaths.empty() && report.localPaths.front().isData;
-    if (shortensPaths && !answer.stepsAreForOrigin) {
+    if (shortensPaths && !answer.stepsAreForOrigin && std::ranges::any_of(answer.listed.list, runsSeglensHere)) {
         answer.whereToRun = sentence(TR("Paths in the commands are relative to the folder that contains %1."),
                                      {arg::path(report.localPaths.front().shown)});
     }
@@ -173,6 +181,15 @@ ReportAnswer::ReportAnswer(const Assessment& assessment, const Translate& transl
     }
 }
 
+void ReportAnswer::listSteps(const Assessment& assessment, const std::optional<Step>& further)
+{
+    std::vector<Step> all = steps;
+    if (further) {
+        all.push_back(*further);
+    }
+    listed = answerStepsOf(assessment, all, {.reader = AnswerReader::Report, .followRepair = !story.done.empty()});
+}
+
 ReportHead headOfReport(const Report& report)
 {
     ReportHead head{.subject = report.title,
@@ -196,7 +213,6 @@ ReportAnswer answerOfReport(const Report& report, const Translate& translate)
         answer.headline.text = {sentence(TR("The log directory is empty."))};
     }
     answer.logAnswers = answersOnFirstPage(*report.assessment);
-    addWhereToRun(answer, report);
 
     // Each of these builds on the ones before it.
     addProblemsOfCase(answer, report);
@@ -208,9 +224,9 @@ ReportAnswer answerOfReport(const Report& report, const Translate& translate)
     addWhatWasNotChecked(answer, report);
 
     // A further check runs on the author's files, and a report on a repair needs none.
-    if (answer.story.done.empty() && !answer.stepsAreForOrigin) {
-        answer.further = report.assessment->further;
-    }
+    const bool offersFurtherCheck = answer.story.done.empty() && !answer.stepsAreForOrigin;
+    answer.listSteps(*report.assessment, offersFurtherCheck ? report.assessment->further : std::nullopt);
+    addWhereToRun(answer, report);
     return answer;
 }
 

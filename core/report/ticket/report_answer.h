@@ -2,9 +2,10 @@
 // An Answer with what only a report adds to it: the causes, the pictures of the records, and the story of a repair.
 // report_front.h lays it out as page 1.
 
+#include <map>
 #include <set>
 
-#include "core/diagnosis/answer/answer.h"
+#include "core/diagnosis/answer/answer_steps.h"
 #include "core/diagnosis/answer_types/log_answer.h"
 #include "core/report/ticket/cause_chain.h"
 #include "core/report/ticket/partition_records.h"
@@ -31,8 +32,9 @@ struct RepairStory {
         Text rest = {};
     };
 
-    Text loss = {};  // a second headline, with what the repair has lost
-    Text found = {}; // what was wrong
+    Text loss = {};                          // a second headline, with what the repair has lost
+    Text found = {};                         // what was wrong
+    std::map<std::string, Text> causes = {}; // in a few words, by partition
     std::vector<Event> happened = {};
     std::vector<Event> done = {};
     std::vector<Event> followUps = {};
@@ -56,11 +58,14 @@ struct ReportAnswer : Answer {
     std::vector<DamagedRecords> dated = {}; // all damaged and given-up ranges, for their times
     RepairStory story = {};
 
-    std::optional<Step> further = {}; // what else could be checked
+    AnswerSteps listed = {}; // `steps` as the page has them
     Text whereToRun = {};
     std::shared_ptr<const RecentDeletions> deletions = {};
     std::vector<Text> notChecked = {};      // phrases, for what no check of files covers
     std::vector<Text> problemsOutside = {}; // of the case, if the user has narrowed the report
+
+    /// Fills `listed`, once the story has added its steps. `further` says what else could be checked.
+    void listSteps(const Assessment& assessment, const std::optional<Step>& further = {});
 
     /// Below a total, the table stands in the place of one problem's causes.
     bool explainsFirstProblem() const { return !problems.empty() && !(headline.isTotal && table.isShown()); }

@@ -14,6 +14,7 @@
 #include "core/diagnosis/log_answers/recent_deletions.h"
 #include "core/diagnosis/replicas/replica_phrases.h"
 #include "core/report/command_output/log_answer_rows.h"
+#include "core/report/ticket/printed_scale.h"
 #include "core/report/ticket/records_picture.h"
 #include "core/report/ticket/records_section.h"
 #include "core/report/ticket/report_words.h"
@@ -54,11 +55,12 @@ public:
             section(TR("Problems outside this report"));
             blocks_.push_back({.kind = Kind::List, .rows = linesOf(answer_.problemsOutside)});
         }
-        if (hasTable()) {
-            addPicturesOfRows();
-        }
+        const std::size_t afterSteps = blocks_.size();
         addRecentDeletions();
         addWhatWasNotChecked();
+        if (hasTable()) {
+            insertPicturesOfRows(afterSteps);
+        }
         return std::move(blocks_);
     }
 
@@ -156,14 +158,17 @@ private:
         }
     }
 
+    std::string beforeAndAfterSvg() const
+    {
+        return timelineSvg(answer_.story.pictured, answer_.story.replicas, {}, language_, answer_.story.accounts);
+    }
+
     void addRecords()
     {
         std::vector<ReportBlock> blocks =
             recordsBlocks(answer_.records, english(answer_.headline.text.lead) + ' ' + english(answer_.story.loss),
                           !answer_.steps.empty(), language_);
-        if (std::string svg =
-                timelineSvg(answer_.story.pictured, answer_.story.replicas, {}, language_, answer_.story.accounts);
-            !svg.empty()) {
+        if (std::string svg = beforeAndAfterSvg(); !svg.empty()) {
             blocks.insert(blocks.begin(), {Kind::Picture, std::move(svg)});
         }
 
@@ -190,14 +195,17 @@ private:
                 cells.push_back(said(lossCell(row, column)));
             }
         }
-        section(answer_.lossAwaitsAnswer ? TR("What is affected, if the answer is no") : TR("What is affected"));
+        const char* const title = answer_.problems.empty() ? TR("What was lost") : TR("What is affected");
+        section(answer_.lossAwaitsAnswer ? TR("What is affected, if the answer is no") : title);
         blocks_.push_back(std::move(table));
     }
 
-    /// Markdown has no pictures, and leaves out their heading with them.
-    void addPicturesOfRows()
+    std::vector<ReportBlock> picturesOfRows() const
     {
         std::vector<ReportBlock> pictures;
+        if (std::string svg = beforeAndAfterSvg(); !svg.empty()) {
+            pictures.push_back({Kind::Picture, std::move(svg)});
+        }
         for (const LossRow& row : answer_.table.rows) {
             const auto drawn = std::ranges::find_if(answer_.records, [&row](const PartitionRecords& each) {
                 return !each.lanes.empty() && each.name == row.partition;
@@ -209,10 +217,27 @@ private:
                 pictures.push_back({Kind::Picture, std::move(svg)});
             }
         }
-        if (!pictures.empty()) {
-            section(TR("Where the records were"));
-            blocks_.back().style = kOnlyPicturesStyle;
-            append(std::move(pictures));
+        return pictures;
+    }
+
+    /// They only illustrate the table, so the last ones give way if the page then fits on one sheet. Markdown has no
+    /// pictures, and leaves out their heading with them.
+    void insertPicturesOfRows(std::size_t position)
+    {
+        constexpr double kSmallestScaleWithPictures = 0.76;
+        const std::vector<ReportBlock> pictures = picturesOfRows();
+        const bool fitsWithout = printedScale(blocks_).has_value();
+        for (auto end = pictures.end(); end != pictures.begin(); --end) {
+            std::vector<ReportBlock> page = blocks_;
+            const auto first = page.insert(page.begin() + static_cast<std::ptrdiff_t>(position), pictures.begin(), end);
+            page.insert(first, {.kind = Kind::Heading,
+                                .text = said(TR("Where the records were")),
+                                .style = std::string(kOnlyPicturesStyle),
+                                .level = 2});
+            if (!fitsWithout || printedScale(page) >= kSmallestScaleWithPictures) {
+                blocks_ = std::move(page);
+                return;
+            }
         }
     }
 
@@ -248,7 +273,7 @@ private:
         }
         if (unlisted > 0) {
             constexpr Sentence kNotTold{TR_N("%n more problems did not fit on this page."),
-                                        "%n more problem did not fit on this answer."};
+                                        "%n more problem did not fit on this page."};
             blocks_.push_back({Kind::Aside, said(cell::counted(kNotTold, unlisted))});
         }
     }

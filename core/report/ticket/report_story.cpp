@@ -384,6 +384,9 @@ private:
                 for (; i + 1 < all.size() && all[i + 1].state == all[i].state && all[i + 1].finding == finding; ++i) {
                     range.offsets.to = all[i + 1].to;
                 }
+                if (const CheckInfo* const cause = isDamage(range.state) ? findCheck(finding) : nullptr) {
+                    answer_.story.causes.emplace(key.partition, sentence(cause->title));
+                }
                 if (isDamage(range.state) && places++ < kMostEvents) {
                     answer_.story.happened.push_back(eventOf(replica, range, finding));
                 }

@@ -3,60 +3,53 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/base/phrase.h"
-#include "core/base/whole_name.h"
-#include "core/diagnosis/answer_types/listed_steps.h"
-#include "core/diagnosis/answer_types/step_command.h"
 #include "core/remedy/steps/command_lines/case_commands.h"
 
 namespace core {
 
 namespace {
 
-Text titleOnPage(const ReportAnswer& answer, const StepListing& listing)
-{
-    if (answer.asksForSource) {
-        return listing.titled(sentence(TR("If no: what to do")));
-    }
-    return answer.story.done.empty() ? listing.title() : listing.titled(sentence(TR("What remains to do")));
-}
-
-std::string commandOnPage(const Step& step, const ReportAnswer& answer, const ReportLanguage& language)
+std::string commandOnPage(const std::string& given, const ReportAnswer& answer, const ReportLanguage& language)
 {
     // Chinese is the only translation. With --lang, the command answers in the language of the report.
     const bool isVerbatim = language.code == "en" || answer.stepsAreForOrigin;
-    const std::string command = isVerbatim ? step.command : withLanguageOption(step.command, "zh_CN");
+    const std::string command = isVerbatim ? given : withLanguageOption(given, "zh_CN");
     return command.empty() ? "" : language.text(sentence("%1", {arg::words(command)}));
 }
 
 /// The commands of a step with several places follow in blocks of their own.
-ReportBlock blockOfStep(const ListedStep& listed, const ReportAnswer& answer, const ReportLanguage& language)
+std::vector<ReportBlock> blocksOfStep(const AnswerStep& step, const ReportAnswer& answer,
+                                      const ReportLanguage& language)
 {
-    const Step& step = listed.step();
-    const bool hasOnePlace = listed.places.size() == 1;
-    const Phrase words = phraseOf(followedBy(step.text, step.note));
-    const std::string text = language.text(words.whole());
-    const std::string command = hasOnePlace ? commandOnPage(step, answer, language) : "";
-    const std::string lossCell = step.loses.empty() ? "" : language.text(lossSentence(step.loses));
+    using Kind = ReportBlock::Kind;
+    const auto said = [&language](const Text& text) { return text.empty() ? std::string() : language.text(text); };
+    const bool hasOnePlace = step.runs.size() == 1;
+    const std::string command = hasOnePlace ? commandOnPage(step.runs.front().command, answer, language) : "";
+    const std::string rest = said(followedBy(step.text.rest, step.note));
 
-    // A shared step (stop, repair, start or check) belongs to the whole procedure, so it is not labelled with a
-    // partition.
-    const bool isLabelled = answer.problems.size() > 1 && hasOnePlace && !step.isShared() && !step.partition.empty();
-    const std::string partition =
-        isLabelled ? language.text(sentence("%1", {arg::path(lastName(step.partition))})) : "";
-    const bool isNamedAlready = hasWholeName(text, partition) || command.find(partition) != std::string::npos;
+    std::vector<ReportBlock> blocks;
+    if (!step.heading.empty()) {
+        blocks.push_back({.kind = Kind::Heading, .text = said(step.heading), .level = 3});
+    }
+    blocks.push_back({.kind = Kind::Step,
+                      .text = said(step.text.lead),
+                      .rows = {{command, said(step.loses), said(step.partition)}},
+                      .badge = step.number,
+                      .aside = said(step.outcome),
+                      .caption = rest.empty() || language.code != "en" ? rest : " " + rest});
 
-    return {.kind = ReportBlock::Kind::Step,
-            .text = language.text(words.lead),
-            .rows = {{command, lossCell, isNamedAlready ? "" : partition}},
-            .badge = listed.number,
-            .aside = step.endsOutage ? language.text(sentence(TR("Ends the outage"))) : "",
-            .caption = words.rest.empty() ? "" : (language.code == "en" ? " " : "") + language.text(words.rest)};
-}
-
-bool runsSeglensHere(const Step& step)
-{
-    return !step.hostOfBroker && commandOfStep(step).tool == Command::Tool::Seglens;
+    for (const StepRun& run : hasOnePlace ? std::span<const StepRun>() : step.runs) {
+        blocks.push_back({.kind = Kind::Step,
+                          .text = said(run.label),
+                          .rows = {{commandOnPage(run.command, answer, language), "", ""}}});
+    }
+    Text label = replayLabel();
+    for (const std::string& replay : step.replays) {
+        blocks.push_back({.kind = Kind::Step,
+                          .text = said(std::exchange(label, {})),
+                          .rows = {{said(sentence("%1", {arg::words(replay)})), "", ""}}});
+    }
+    return blocks;
 }
 
 std::vector<ReportBlock> blocksOfRequests(const ReportAnswer& answer, const ReportLanguage& language)
@@ -64,7 +57,7 @@ std::vector<ReportBlock> blocksOfRequests(const ReportAnswer& answer, const Repo
     std::vector<ReportBlock> blocks;
     for (const Step& request : answer.requests) {
         blocks.push_back({ReportBlock::Kind::Paragraph, language.text(sentenceOf(request))});
-        blocks.push_back({ReportBlock::Kind::Code, commandOnPage(request, answer, language)});
+        blocks.push_back({ReportBlock::Kind::Code, commandOnPage(request.command, answer, language)});
     }
     return blocks;
 }
@@ -75,49 +68,24 @@ std::vector<ReportBlock> stepsBlocks(const ReportAnswer& answer, const ReportLan
 {
     using Kind = ReportBlock::Kind;
 
-    std::vector<Step> steps = answer.steps;
-    if (answer.further) {
-        steps.push_back(*answer.further);
-    }
-    if (steps.empty()) {
+    const AnswerSteps& steps = answer.listed;
+    if (steps.list.empty()) {
         return blocksOfRequests(answer, language);
     }
 
-    const StepListing listing = listingOf(steps);
-    std::vector<ReportBlock> blocks{
-        {.kind = Kind::Heading, .text = language.text(titleOnPage(answer, listing)), .level = 2}};
-    if (!answer.onlyCopyNote.empty()) {
-        blocks.push_back({Kind::Paragraph, language.text(answer.onlyCopyNote)});
+    std::vector<ReportBlock> blocks{{.kind = Kind::Heading, .text = language.text(steps.title), .level = 2}};
+    if (!steps.setUp.empty()) {
+        blocks.push_back({Kind::Paragraph, language.text(steps.setUp)});
     }
-
-    if (!listing.setUp.empty()) {
-        blocks.push_back({Kind::Paragraph, language.text(listing.setUp)});
-    }
-
-    for (const ListedStep& listed : listing.steps) {
-        if (!listed.heading.empty()) {
-            blocks.push_back({.kind = Kind::Heading, .text = language.text(listed.heading), .level = 3});
-        }
-        blocks.push_back(blockOfStep(listed, answer, language));
-        for (const Step& place : listed.places.size() > 1 ? listed.places : std::span<const Step>()) {
-            const Text label = listed.labelOf(place);
-            blocks.push_back({.kind = Kind::Step,
-                              .text = label.empty() ? "" : language.text(label),
-                              .rows = {{commandOnPage(place, answer, language), "", ""}}});
-        }
-        Text label = replayLabel();
-        for (const std::string& replay : listed.replays()) {
-            blocks.push_back({.kind = Kind::Step,
-                              .text = label.empty() ? "" : language.text(std::exchange(label, {})),
-                              .rows = {{language.text(sentence("%1", {arg::words(replay)})), "", ""}}});
-        }
+    for (const AnswerStep& step : steps.list) {
+        std::ranges::move(blocksOfStep(step, answer, language), std::back_inserter(blocks));
     }
 
     if (!answer.safeStart.empty()) {
         blocks.push_back({Kind::Paragraph, language.text(answer.safeStart)});
     }
     std::ranges::move(blocksOfRequests(answer, language), std::back_inserter(blocks));
-    if (!answer.whereToRun.empty() && std::ranges::any_of(steps, runsSeglensHere)) {
+    if (!answer.whereToRun.empty()) {
         blocks.push_back({Kind::Aside, language.text(answer.whereToRun)});
     }
     return blocks;

@@ -280,8 +280,11 @@ void TestReportPages::stepsOfSeveralIncidentsAreOneSafeList()
     page.steps = {step("stop", core::StepSpec::Stop, 0), step("one", core::StepSpec::Own, 0),
                   step("unlisted", core::StepSpec::Own, 4), step("two", core::StepSpec::Repair, 4),
                   step("check", core::StepSpec::Check, 0)};
-    const core::CaseIncident problem;
-    page.problems.assign(5, &problem);
+    core::Assessment assessment;
+    core::CaseIncident problem;
+    problem.first.kind = core::Incident::Kind::Problem;
+    assessment.incidents.assign(5, problem);
+    page.listSteps(assessment);
     std::string steps;
     for (const core::ReportBlock& block : core::frontBlocks({}, page, {}, {})) {
         steps += block.kind == core::ReportBlock::Kind::Step ? block.badge + block.text + block.rows[0][2] + " " : "";

@@ -3,9 +3,10 @@
 #include <QtTest>
 
 #include "core/base/paragraph.h"
+#include "core/diagnosis/answer/brief.h"
 #include "core/diagnosis/answer_types/repair_command.h"
 #include "core/diagnosis/incidents/recommendation.h"
-#include "ui/document/verdict_words.h"
+#include "ui/document/start_words.h"
 #include "ui/widgets/language.h"
 
 using namespace ui;
@@ -13,7 +14,7 @@ using namespace Qt::StringLiterals;
 using core::Advice;
 using core::BrokerEffect;
 using core::Severity;
-using Button = VerdictWords::Button;
+using Button = core::BriefOffer;
 
 namespace {
 
@@ -49,11 +50,21 @@ core::Coverage coverageOf(bool checking, bool live)
     return coverage;
 }
 
-VerdictWords words(const std::vector<core::Finding>& findings, bool checking = false, bool live = false,
-                   const std::vector<core::Step>& steps = {})
+core::Brief words(const std::vector<core::Finding>& findings, bool checking = false, bool live = false,
+                  const std::vector<core::Step>& steps = {})
 {
     const core::Coverage coverage = coverageOf(checking, live);
-    return wordVerdict(core::verdictOf(findings, {.known = true}, coverage), coverage, steps);
+    return core::briefOf(core::verdictOf(findings, {.known = true}, coverage), coverage, steps);
+}
+
+StartWords startOf(const std::vector<core::Finding>& findings)
+{
+    return wordStart(core::verdictOf(findings, {.known = true}, coverageOf(false, false)).startup);
+}
+
+QString shown(const core::Text& text)
+{
+    return QString::fromStdString(core::english(text));
 }
 
 /// What JSON calls the action.
@@ -78,8 +89,8 @@ private Q_SLOTS:
     {
         core::Finding unsent = finding(Severity::Info);
         unsent.id = "segments-not-sent";
-        QVERIFY(words({finding(Severity::Loss)}).start.headline.startsWith(u"This log will load"));
-        QCOMPARE(words({finding(Severity::Loss), unsent}).start.headline, u"The next startup is unknown"_s);
+        QVERIFY(startOf({finding(Severity::Loss)}).headline.startsWith(u"This log will load"));
+        QCOMPARE(startOf({finding(Severity::Loss), unsent}).headline, u"The next startup is unknown"_s);
     }
     void stillChecking();
     void worstClassAndCount();
@@ -94,34 +105,35 @@ private Q_SLOTS:
 
 void TestShellVerdict::nothingIsWrong()
 {
-    const VerdictWords said = words({});
-    QCOMPARE(said.look, Look::Ok);
-    QCOMPARE(said.headline, u"No problems found"_s);
-    QCOMPARE(said.adviceText, u"Nothing to do"_s);
-    QCOMPARE(said.start.look, Look::Ok);
-    QVERIFY(said.notChecked.isEmpty());
+    const core::Brief said = words({});
+    QCOMPARE(lookOf(said.rating), Look::Ok);
+    QCOMPARE(shown(said.headline.whole()), u"No problems found"_s);
+    QCOMPARE(shown(said.advice), u"Nothing to do"_s);
+    QCOMPARE(startOf({}).look, Look::Ok);
+    QVERIFY(said.notChecked.empty());
     QVERIFY(!said.hasFinding);
     // What is normal changes nothing.
     core::Finding normal = finding(Severity::Info);
     normal.harmless = true;
-    QCOMPARE(words({normal}).headline, u"No problems found"_s);
+    QCOMPARE(shown(words({normal}).headline.whole()), u"No problems found"_s);
 }
 
 void TestShellVerdict::stillChecking()
 {
-    QCOMPARE(words({}, true).headline, u"No problems found so far"_s);
-    QCOMPARE(words({}, true).adviceText, u"The check is still running"_s);
-    const VerdictWords said = words({finding(Severity::Wrong)}, true);
-    QVERIFY(said.headline.startsWith(u"So far: "_s));
-    QCOMPARE(said.button, Button::None); // worse may come
+    QCOMPARE(shown(words({}, true).headline.whole()), u"No problems found so far"_s);
+    QCOMPARE(shown(words({}, true).advice), u"The check is still running"_s);
+    const core::Brief said = words({finding(Severity::Wrong)}, true);
+    QVERIFY(shown(said.headline.whole()).startsWith(u"So far: "_s));
+    QCOMPARE(said.offer, Button::None); // worse may come
 }
 
 void TestShellVerdict::worstClassAndCount()
 {
-    const VerdictWords said = words({finding(Severity::Loss), finding(Severity::Loss), finding(Severity::Degraded)});
-    QCOMPARE(said.look, Look::Loss);
-    QVERIFY2(said.headline.endsWith(u" in segment 1700, and 2 more findings"_s), qPrintable(said.headline));
-    QVERIFY(!said.headline.endsWith(u'.'));
+    const core::Brief said = words({finding(Severity::Loss), finding(Severity::Loss), finding(Severity::Degraded)});
+    QCOMPARE(lookOf(said.rating), Look::Loss);
+    QVERIFY2(shown(said.headline.whole()).endsWith(u" in segment 1700, and 2 more findings"_s),
+             qPrintable(shown(said.headline.whole())));
+    QVERIFY(!shown(said.headline.whole()).endsWith(u'.'));
 }
 
 void TestShellVerdict::detailsAreAtMostTwo()
@@ -129,9 +141,9 @@ void TestShellVerdict::detailsAreAtMostTwo()
     core::Finding normal = finding(Severity::Info);
     normal.harmless = true;
     const auto bad = finding(Severity::Loss);
-    QCOMPARE(words({bad, bad, bad}).details.size(), 2);
-    QCOMPARE(words({bad, normal}).details.size(), 1);
-    QCOMPARE(words({bad}).details.value(0), u"The file is odd."_s);
+    QCOMPARE(words({bad, bad, bad}).details.size(), 2U);
+    QCOMPARE(words({bad, normal}).details.size(), 1U);
+    QCOMPARE(shown(words({bad}).details.at(0)), u"The file is odd."_s);
 }
 
 void TestShellVerdict::rules_data()
@@ -176,22 +188,22 @@ void TestShellVerdict::theButtonFollowsTheSteps()
     const core::Step hold(
         {.advice = core::followedBy(core::sentence("Check everything."), core::sentence("Then decide.")),
          .kind = core::StepSpec::Hold});
-    QCOMPARE(words(findings, false, false, {stop, repair}).button, Button::Plan);
-    QCOMPARE(words(findings, false, false, {stop, repair}).adviceText, QString());
-    QCOMPARE(words(findings, true, false, {stop, repair}).button, Button::None);
-    QCOMPARE(words(findings, false, true, {stop, repair}).button, Button::None); // a broker holds the directory
-    QCOMPARE(words(findings, false, false, {stop, hold}).button, Button::ShowFix);
-    QCOMPARE(words(findings, false, false, {stop, hold}).adviceText, u"Check everything."_s);
+    QCOMPARE(words(findings, false, false, {stop, repair}).offer, Button::Plan);
+    QCOMPARE(shown(words(findings, false, false, {stop, repair}).advice), QString());
+    QCOMPARE(words(findings, true, false, {stop, repair}).offer, Button::None);
+    QCOMPARE(words(findings, false, true, {stop, repair}).offer, Button::None); // a broker holds the directory
+    QCOMPARE(words(findings, false, false, {stop, hold}).offer, Button::ShowFix);
+    QCOMPARE(shown(words(findings, false, false, {stop, hold}).advice), u"Check everything."_s);
 }
 
 void TestShellVerdict::endedEarly()
 {
     core::Coverage coverage;
     coverage.addUnreadable({core::Errc::Io, "cannot read a.log"});
-    const VerdictWords said = wordVerdict(core::verdictOf({}, {.known = true}, coverage), coverage);
-    QVERIFY(said.headline != u"No problems found"_s);
-    QVERIFY(said.details.value(0).contains(u"cannot read a.log"_s));
-    QCOMPARE(said.button, Button::CheckAgain);
+    const core::Brief said = core::briefOf(core::verdictOf({}, {.known = true}, coverage), coverage);
+    QVERIFY(shown(said.headline.whole()) != u"No problems found"_s);
+    QVERIFY(shown(said.details.at(0)).contains(u"cannot read a.log"_s));
+    QCOMPARE(said.offer, Button::CheckAgain);
 }
 
 void TestShellVerdict::noRepairIsAdvisedWithoutAFix()
@@ -199,10 +211,9 @@ void TestShellVerdict::noRepairIsAdvisedWithoutAFix()
     core::Finding unfixable = finding(Severity::Wrong, BrokerEffect::DoesNotNotice);
     unfixable.repair = {};
     unfixable.broker = core::sentence("Lookups by time miss a record.");
-    const VerdictWords said = words({unfixable});
     QCOMPARE(actionOf({unfixable}).advice, Advice::Review);
-    QCOMPARE(said.start.look, Look::Wrong);
-    QCOMPARE(said.start.details, QStringList{u"Lookups by time miss a record."_s});
+    QCOMPARE(startOf({unfixable}).look, Look::Wrong);
+    QCOMPARE(startOf({unfixable}).details, QStringList{u"Lookups by time miss a record."_s});
 }
 
 QTEST_MAIN(TestShellVerdict)

@@ -75,7 +75,7 @@ void TestPartitionsView::nothingToReadIsNotHealthy()
     QVERIFY(bench_->document().findings().empty());
     QVERIFY(QDir().mkdir(bench_->demo()));
     bench_->open(bench_->demo());
-    const ui::VerdictWords words = bench_->window().verdictBar()->words();
+    const ui::BarWords words = bench_->window().verdictBar()->words();
     QCOMPARE(words.headline, u"No Kafka partitions here"_s);
     QCOMPARE(words.look, ui::Look::Info);
     QCOMPARE(words.start.look, ui::Look::Info);

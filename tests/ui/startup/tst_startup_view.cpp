@@ -194,7 +194,7 @@ void TestStartupView::tornTailIsTheBrokersWork()
     QCOMPARE(words.look, Look::Ok);
     QVERIFY(words.details.value(0).contains(u"147"_s) && words.details.value(0).contains(u"2,513"_s));
     QVERIFY(bench.spoken().contains(u"Start the broker. It repairs this problem itself"_s));
-    QVERIFY(bench.window->verdictBar()->words().button != VerdictWords::Button::Plan);
+    QVERIFY(bench.window->verdictBar()->words().button != BarWords::Button::Plan);
 }
 
 void TestStartupView::refusalShowsTheStartAfterIt()

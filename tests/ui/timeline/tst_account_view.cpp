@@ -240,9 +240,9 @@ private Q_SLOTS:
     {
         AccountWindow w;
         w.openUnsettled();
-        const ui::VerdictWords& bar = w.window().verdictBar()->words();
+        const ui::BarWords& bar = w.window().verdictBar()->words();
         QCOMPARE(bar.headline, u"Not fully checked"_s);
-        QVERIFY(bar.look == ui::Look::Info && bar.button == ui::VerdictWords::Button::None);
+        QVERIFY(bar.look == ui::Look::Info && bar.button == ui::BarWords::Button::None);
         QVERIFY2(w.sum().startsWith(u"2 readable, 9 missing unless"), qPrintable(w.sum()));
         const auto* const strip = &w.child<ui::HealthView>()->strip();
         QVERIFY2(strip->text().contains(u"compact"), qPrintable(strip->text()));

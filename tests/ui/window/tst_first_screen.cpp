@@ -182,7 +182,7 @@ private Q_SLOTS:
             bench.settle();
         }
 
-        const ui::VerdictWords& bar = bench.window().verdictBar()->words();
+        const ui::BarWords& bar = bench.window().verdictBar()->words();
         ui::Look worst = ui::Look::Ok;
         for (const core::Finding& finding : bench.document().findings()) {
             if (!core::isProblem(finding)) {

@@ -9,6 +9,7 @@
 #include <map>
 #include <set>
 
+#include "core/diagnosis/answer/brief.h"
 #include "core/diagnosis/headlines/source_question.h"
 #include "core/io/path.h"
 #include "core/storage/open/open_input.h"
@@ -216,7 +217,7 @@ class TestOneLoss : public QObject {
         const Json loss = lossOfCheck(path, backups);
 
         // While it is unknown whether the broker crashed, the loss is what one answer to that question means.
-        const ui::VerdictWords& words = shown.window->verdictBar()->words();
+        const ui::BarWords& words = shown.window->verdictBar()->words();
         const auto assessment = shown.document().assessment();
         const bool asksForSource = assessment->question != nullptr;
         // A worse problem that loses records with either answer has the headline, and the question has no figure.
@@ -360,8 +361,8 @@ private Q_SLOTS:
     void theBannerSaysThatTieredStorageWasNotRead()
     {
         const core::Coverage coverage{.uncompared = core::Tri::Yes, .remoteSegments = true};
-        const ui::VerdictWords words = ui::wordVerdict(core::verdictOf({}, {.known = true}, coverage), coverage);
-        QVERIFY(words.keepsAdvice && words.adviceText.contains(u"tiered storage"));
+        const core::Brief brief = core::briefOf(core::verdictOf({}, {.known = true}, coverage), coverage);
+        QVERIFY(brief.adviceLimitsAllClear && core::english(brief.advice).find("tiered storage") != std::string::npos);
     }
 };
 

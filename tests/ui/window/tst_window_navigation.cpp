@@ -260,7 +260,7 @@ private Q_SLOTS:
         test::WindowBench bench;
         bench.open(QString::fromStdString(test::fixture("situations/06-committed-beyond-the-end") +
                                           "/kafka-logs/__consumer_offsets-9"));
-        const ui::VerdictWords& bar = bench.window().verdictBar()->words();
+        const ui::BarWords& bar = bench.window().verdictBar()->words();
         QCOMPARE(bar.look, ui::Look::Slow);
         QVERIFY(bar.details.front().contains(u"orders-0 ends at 42"));
         QCOMPARE(bench.workspace().tabs()->tabText(3), u"Group history"_s);

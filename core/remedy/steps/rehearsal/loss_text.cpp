@@ -101,8 +101,8 @@ void addToLossTotal(std::uint64_t& total, std::uint64_t amount)
     total += std::min(amount, kLargestTotal - total);
 }
 
-/// Returns a text such as "up to 400 records in 20 partitions: t0-0, t1-0, t2-0 and 17 more." It says "up to" because
-/// an offset can also be that of a transaction marker or of a compacted record.
+/// Returns a text such as "the records at 400 offsets in 20 partitions: t0-0, t1-0, t2-0 and 17 more." It counts
+/// offsets, because one can also be that of a transaction marker or of a compacted record.
 Text totalLossText(const std::map<std::string, LossOfRepair>& byPartition)
 {
     std::set<std::string> partitions;
@@ -126,7 +126,8 @@ Text totalLossText(const std::map<std::string, LossOfRepair>& byPartition)
 
     std::vector<Text> totals;
     if (records > 0) {
-        totals.push_back(recordsPhrase(RecordCount(static_cast<std::int64_t>(records), CountBound::UpTo)));
+        totals.push_back(
+            {{TR_N("the records at %n offsets"), "the record at %n offset"}, {}, static_cast<std::int64_t>(records)});
     }
     if (bytes > 0) {
         totals.push_back(sentence(TR("%1 without a complete batch"), {arg::fileSize(bytes)}));
