@@ -109,7 +109,7 @@ struct LogMatch {
     std::string kind = {};
     LogQuote last = {};
     std::optional<LogQuote> ending = {};    // where it last ended a run or took a log dir offline
-    std::vector<LogQuote> byPartition = {}; // only for a deletion or a lost log: the last quote for each of `places`
+    std::vector<LogQuote> byPartition = {}; // only for a deletion or a loss: the last quote for each of `places`
     std::vector<LogBurst> bursts = {};      // the latest
 
     // The story sets these.

@@ -224,9 +224,11 @@ void countOccurrence(LogMatch& match, EntryMatch found, const LoggedEntry& entry
         match.ending = quote;
     }
 
-    // Each topic has its own retention, so a deletion keeps a quote for each partition.
+    // Each topic has its own retention, and each log its own end, so these keep a quote for each partition.
     const std::optional<std::size_t> index = addPlaceTo(match, quote.values.place);
-    if (index && match.message->impact == Impact::Deletion) {
+    const bool truncatesCommitted =
+        match.message->impact == Impact::Loss && quote.values.numbers.find(Quantity::HighWatermark);
+    if (index && (match.message->impact == Impact::Deletion || truncatesCommitted)) {
         match.byPartition.resize(match.places.size());
         match.byPartition[*index] = quote;
     }

@@ -35,7 +35,7 @@ void mergeMatch(LogMatch& all, const LogMatch& more)
     }
 
     // `places` are the partitions and files that the lines name. Their number is limited, and addPlaceTo() returns
-    // nothing for one too many. For a deletion or a lost log, `byPartition` has one quote for each place, and otherwise
+    // nothing for one too many. For a deletion or a loss, `byPartition` has one quote for each place, and otherwise
     // it is empty. The quote of the file that ends later wins, without a comparison of times.
     for (std::size_t i = 0; i < more.places.size(); ++i) {
         const std::optional<std::size_t> index = addPlaceTo(all, more.places[i]);

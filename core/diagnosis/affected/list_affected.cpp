@@ -273,10 +273,16 @@ private:
         const auto isAmongReadable = [](const AffectedEntry& entry) {
             return entry.state == RecordState::Misindexed && entry.hasUnknownOffsets();
         };
+        // After a truncation, new records have the offsets of the lost ones.
+        const auto hasReusedOffsets = [this](const AffectedEntry& entry) {
+            return entry.state == RecordState::Gone &&
+                   !commonOffsets(entry.offsets, evidence_.onAnyReplica(OffsetState::Readable)).empty();
+        };
         const bool areAllReplicasInView =
             !evidence_.isDecidedByReplicas() || evidence_.compared->files.size() <= evidence_.replicas.size();
         return bound_ == CountBound::Exact && areAllReplicasInView && evidence_.onAnyReplica(isUncounted).empty() &&
-               std::ranges::none_of(listed_.entries, isAmongReadable);
+               std::ranges::none_of(listed_.entries, isAmongReadable) &&
+               std::ranges::none_of(listed_.entries, hasReusedOffsets);
     }
 
     const PartitionEvidence& evidence_;

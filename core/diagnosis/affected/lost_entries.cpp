@@ -155,6 +155,10 @@ private:
         } else if (evidence_.isDecidedByReplicas()) {
             missing_ = {}; // all that no replica has are such markers
         }
+
+        const OffsetSet truncated = offsetsTruncatedByFollowers() - missing_.offsets;
+        missing_.offsets = missing_.offsets | truncated;
+        missing_.count += std::min(truncated.size(), INT64_MAX - missing_.count);
     }
 
     /// The places are unknown, so only the replica with the fewest is sure not to overstate the loss.
@@ -182,6 +186,20 @@ private:
         }
     }
 
+    /// Only the server log shows them (truncated_records.h). New records can have these offsets by now.
+    OffsetSet offsetsTruncatedByFollowers() const
+    {
+        std::vector<OffsetSpan> spans;
+        for (const Finding* const finding : evidence_.problems) {
+            const std::optional<TextArg> first = finding->evidence.find("firstTruncated");
+            const std::optional<TextArg> last = finding->evidence.find("lastTruncated");
+            if (first && last) {
+                spans.push_back({Offset{first->number}, Offset{last->number} + 1});
+            }
+        }
+        return spans.empty() ? OffsetSet() : OffsetSet(std::move(spans)) - evidence_.onAnyReplica(OffsetState::Deleted);
+    }
+
     std::optional<std::int64_t> lostOnAllReplicas() const
     {
         for (const Finding* const finding : evidence_.problems) {
@@ -195,6 +213,9 @@ private:
 
     bool isMissingForGood() const
     {
+        if (missing_.offsets.size() == missing_.count && missing_.offsets == offsetsTruncatedByFollowers()) {
+            return true;
+        }
         // The other voters have the metadata log, although no assignment lists them.
         if (evidence_.name == kClusterMetadataDir || (isCompared() && !lostOnAllReplicas())) {
             return false;

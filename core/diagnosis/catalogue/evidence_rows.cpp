@@ -19,6 +19,8 @@ CORE_TABLE std::initializer_list<FactSpec> kLoggedFacts = {
     {"confirmedBy", FactKind::Name, TR("Confirmed by")},
     {"confirmedIn", FactKind::Name, TR("Confirmed in")},
     {"lostOffsets", FactKind::Count, TR("Offsets by the server log")},
+    {"firstTruncated", FactKind::LogOffset, TR("First missing offset")},
+    {"lastTruncated", FactKind::LogOffset, TR("Last missing offset")},
     {"damage", FactKind::Words},
     {"broker", FactKind::Words},
     {"where", FactKind::Words},
@@ -117,6 +119,10 @@ CORE_TABLE CheckRow kEvidenceRows[] = {
                   {.variant = "loss-of-logs",
                    .consequence = {TR(
                        "Records of {where} may be lost, about {lostOffsets} by the server log. {problem}.")}},
+                  {.variant = "truncated",
+                   .fix = {.how = TR("Tell the owners of the topic which records are lost.")},
+                   .consequence = {TR("{broker} truncated offsets {firstTruncated} to {lastTruncated} of {where} to "
+                                      "follow a leader that lacked them.")}},
                   {.variant = "unavailable", .consequence = {TR("Clients cannot use {where}. {problem}.")}},
                   {.variant = "writes", .consequence = {TR("Writes to {where} are rejected. {problem}.")}},
                   // Impact::Writes in __consumer_offsets.

@@ -43,6 +43,7 @@
 #include "core/diagnosis/log_answers/logged_directories.h"
 #include "core/diagnosis/log_answers/removed_cause.h"
 #include "core/diagnosis/log_answers/same_event.h"
+#include "core/diagnosis/log_answers/truncated_records.h"
 #include "core/diagnosis/log_answers/unread_crcs.h"
 #include "core/diagnosis/replicas/empty_log_dir.h"
 #include "core/diagnosis/replicas/unique_records.h"
@@ -755,6 +756,25 @@ private:
         return line;
     }
 
+    /// Reports the records that each partition has lost. Returns whether that leaves none of the line's in doubt.
+    bool reportTruncatedRecords(const LoggedLine& line)
+    {
+        const std::vector<TruncatedRecords> all =
+            complete_ ? recordsLostByTruncation(line, case_) : std::vector<TruncatedRecords>();
+        for (const TruncatedRecords& lost : all) {
+            const LogMatch ofPartition{.message = line.match.message, .count = 1, .places = {lost.quote->values.place}};
+            FindingDraft finding =
+                draftOf("logged-error", {Severity::Loss, "truncated"}, *line.story, ofPartition, *lost.quote);
+            finding.fact("firstTruncated", lost.offsets.from)
+                .fact("lastTruncated", lost.offsets.to + -1)
+                .phrase("proof", sentencesAsOneText(
+                                     {sentenceOf(*lost.quote), sentence(TR("No replica has the truncated records."))}));
+            finding.dir = lost.quote->values.place.dir;
+            report(std::move(finding), lost.logDir);
+        }
+        return !all.empty() && all.size() == line.match.places.size() && !line.match.morePlaces;
+    }
+
     void reportError(const JudgedLine& line, const Finding* counterpart)
     {
         const LogStory& story = *line.logged.story;
@@ -766,6 +786,10 @@ private:
         LoggedKind kind{Severity::Info, "note"};
         if (!outdated) {
             kind = failure ? kindOfFailure(match.role) : kindOfLoggedError(match);
+        }
+
+        if (kind.severity == Severity::Loss && !confirmed && reportTruncatedRecords(line.logged)) {
+            return;
         }
 
         const bool isHistory = !confirmed && (outdated || match.role == MessageRole::Past);

@@ -191,6 +191,38 @@ private Q_SLOTS:
         }
     }
 
+    /// Broker 1 alone had acknowledged offsets 2000 to 2499, and then followed broker 2, which had written 200 others.
+    void aTruncationBelowTheHighWatermarkIsCountedOnceAllReplicasLackIt()
+    {
+        const std::string root = recordedCase("unclean-election");
+        const std::string log = root + "/server-1.log";
+        const std::string ofAll = test::runCli({"check", root + "/kafka-1", root + "/kafka-2", log}).out;
+        QVERIFY2(mentions(ofAll, "DATA LOSS  500 records of orders-0 are lost"), ofAll.c_str());
+
+        const std::string ofOne = test::runCli({"check", root + "/kafka-1", log}).out;
+        QVERIFY2(mentions(ofOne, "may be lost") && !mentions(ofOne, "500 records"), ofOne.c_str());
+    }
+
+    /// Segment 0 of orders-1 lacks offsets 2532 to 7187, and a page has overwritten 300 records of app-logs-0.
+    void thePlanAndTheClosingReportsHaveTheTable()
+    {
+        const test::ScratchCopy copy(recordedCase("headline-not-the-total"));
+        const std::string backup = copy.temporary.path().toStdString() + "/backup";
+        const std::string plan = copy.change("repair", {"--accept-loss"}).out;
+        QVERIFY2(QString::fromStdString(plan).contains(QRegularExpression(QStringLiteral("\\nTotal +4,956"))),
+                 plan.c_str());
+
+        const std::string result = copy.temporary.path().toStdString() + "/host.jsonl";
+        test::writeFile(result, test::ofText(test::runCli({"check", copy.path, "--jsonl", "--backup", backup}).out));
+        for (const std::string& page : {test::runCli({"report", copy.path, "-o", "-", "--backup", backup}).out,
+                                        test::runCli({"report", "--from", result, "-o", "-"}).out}) {
+            for (const char* const part : {"4,956 records are permanently lost", "| 4,656 |", "| Total |  | 4,956 |",
+                                           "This made 300 records unreadable"}) {
+                QVERIFY2(mentions(page, part), page.c_str());
+            }
+        }
+    }
+
     void aPictureHasAllOfATruncatedEnd()
     {
         const std::string root = recordedCase("out-of-range-after-node-crash");
