@@ -33465,6 +33465,18 @@
         <source>Lost; the rest is saved</source>
         <translation>丢失；其余保住</translation>
     </message>
+    <message>
+        <source>Lost; the rest is still at risk</source>
+        <translation>丢失；其余仍有风险</translation>
+    </message>
+    <message>
+        <source>A startup truncated the log</source>
+        <translation>启动时截断了日志</translation>
+    </message>
+    <message>
+        <source>Corrupt or missing records</source>
+        <translation>消息损坏或缺失</translation>
+    </message>
 </context>
 <context>
     <name>ui::AbsenceCover</name>

@@ -226,8 +226,7 @@ void countOccurrence(LogMatch& match, EntryMatch found, const LoggedEntry& entry
 
     // Each topic has its own retention, and each log its own end, so these keep a quote for each partition.
     const std::optional<std::size_t> index = addPlaceTo(match, quote.values.place);
-    const bool truncatesCommitted =
-        match.message->impact == Impact::Loss && quote.values.numbers.find(Quantity::HighWatermark);
+    const bool truncatesCommitted = std::string_view(match.message->id) == "truncated-below-high-watermark";
     if (index && (match.message->impact == Impact::Deletion || truncatesCommitted)) {
         match.byPartition.resize(match.places.size());
         match.byPartition[*index] = quote;

@@ -186,18 +186,20 @@ private:
         }
     }
 
-    /// Only the server log shows them (truncated_records.h). New records can have these offsets by now.
+    /// Only the server log shows them (truncated_records.h). New records can have these offsets by now, and a list
+    /// has each offset once. So they are left out beside another problem of the partition, which is about the new ones.
     OffsetSet offsetsTruncatedByFollowers() const
     {
         std::vector<OffsetSpan> spans;
         for (const Finding* const finding : evidence_.problems) {
             const std::optional<TextArg> first = finding->evidence.find("firstTruncated");
             const std::optional<TextArg> last = finding->evidence.find("lastTruncated");
-            if (first && last) {
-                spans.push_back({Offset{first->number}, Offset{last->number} + 1});
+            if (!first || !last) {
+                return {};
             }
+            spans.push_back({Offset{first->number}, Offset{last->number} + 1});
         }
-        return spans.empty() ? OffsetSet() : OffsetSet(std::move(spans)) - evidence_.onAnyReplica(OffsetState::Deleted);
+        return OffsetSet(std::move(spans));
     }
 
     std::optional<std::int64_t> lostOnAllReplicas() const

@@ -17,6 +17,7 @@ constexpr auto kRowOutcomeWords = std::to_array<RowOutcomeWords>({
     {RowOutcome::Unknown, "", ""},
     {RowOutcome::Lost, "lost", TR("Lost")},
     {RowOutcome::LostButRestSaved, "lost", TR("Lost; the rest is saved")},
+    {RowOutcome::LostAndRestAtRisk, "lost", TR("Lost; the rest is still at risk")},
     {RowOutcome::Unreadable, "unreadable", TR("Unreadable on this disk")},
     {RowOutcome::Rescued, "rescued", TR("Probably rescued")},
     {RowOutcome::Discarded, "discarded", TR("Discarded")},

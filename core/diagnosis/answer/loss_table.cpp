@@ -44,6 +44,9 @@ RowOutcome outcomeOfEntry(const AffectedEntry& entry)
         if (entry.after == StateAfter::NeedsRescue) {
             return RowOutcome::Rescued;
         }
+        if (entry.state == RecordState::Unproven && entry.after != StateAfter::Removed) {
+            return RowOutcome::Unknown; // the steps first look for them
+        }
         return entry.state == RecordState::Unreadable ? RowOutcome::Unreadable : RowOutcome::Lost;
     }
     if (entry.after == StateAfter::Unknown) {
@@ -222,8 +225,10 @@ private:
         const std::vector<ReplicaState>& replicas = survey->second->partition.replicas;
         std::vector<std::int32_t> nodes;
         for (const ReplicaState& replica : replicas) {
+            // What a start can discard lies on the sound replicas too, which "What happened" is not about.
             const auto concerns = [&replica](const AffectedEntry& each) {
-                return !each.offsetsOn(replica.logDir).empty();
+                const bool showsFault = each.state != RecordState::Discardable || each.isOfDivergedLog;
+                return showsFault && !each.offsetsOn(replica.logDir).empty();
             };
             if (replica.node && std::ranges::any_of(partition.entries, concerns)) {
                 nodes.push_back(*replica.node);
@@ -327,6 +332,7 @@ LossRow recordsOfRow(const AffectedPartition& partition)
     std::vector<DatedSpan> written;
     std::set<std::string> groups;
     bool savesAllAtRisk = true;
+    bool leavesSomeAtRisk = false;
     bool mayBeWhole = partition.assumesCrash; // a copy of a running broker, or a follower, has such an end too
     for (const AffectedEntry& entry : partition.entries) {
         mayBeWhole = mayBeWhole || !entry.isInFigures;
@@ -339,6 +345,7 @@ LossRow recordsOfRow(const AffectedPartition& partition)
         if (!isInLostColumn(entry)) {
             row.atRisk += entry.records();
             savesAllAtRisk = savesAllAtRisk && endsIntact(entry.after);
+            leavesSomeAtRisk = leavesSomeAtRisk || outcomeOfEntry(entry) == RowOutcome::StillAtRisk;
             continue;
         }
 
@@ -353,6 +360,8 @@ LossRow recordsOfRow(const AffectedPartition& partition)
 
     if (row.outcome == RowOutcome::Lost && row.atRisk.count() > 0 && savesAllAtRisk) {
         row.outcome = RowOutcome::LostButRestSaved;
+    } else if (row.outcome == RowOutcome::Lost && leavesSomeAtRisk) {
+        row.outcome = RowOutcome::LostAndRestAtRisk;
     }
     if (partition.openEnd && !mayBeWhole) {
         row.lost += RecordCount(0, CountBound::AtLeast);

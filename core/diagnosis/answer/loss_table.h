@@ -18,6 +18,7 @@ enum class RowOutcome : std::uint8_t {
     Unknown, // the steps are not known yet, or decide nothing
     Lost,
     LostButRestSaved, // the steps keep those that are at risk
+    LostAndRestAtRisk,
     Unreadable,
     Rescued, // if the broker still has their files open
     Discarded,

@@ -756,7 +756,7 @@ private:
         return line;
     }
 
-    /// Reports the records that each partition has lost. Returns whether that leaves none of the line's in doubt.
+    /// Reports the records that each partition has lost. Returns false if that is in doubt.
     bool reportTruncatedRecords(const LoggedLine& line)
     {
         const std::vector<TruncatedRecords> all =
@@ -772,7 +772,7 @@ private:
             finding.dir = lost.quote->values.place.dir;
             report(std::move(finding), lost.logDir);
         }
-        return !all.empty() && all.size() == line.match.places.size() && !line.match.morePlaces;
+        return !all.empty();
     }
 
     void reportError(const JudgedLine& line, const Finding* counterpart)

@@ -13,7 +13,7 @@ struct TruncatedRecords {
     OffsetSpan offsets = {};
 };
 
-/// For each partition of the line whose loss the files prove. Empty for any other message.
+/// For each partition of the line. Empty unless the files prove the loss of all, and for any other message.
 std::vector<TruncatedRecords> recordsLostByTruncation(const LoggedLine& line, const Case& subject);
 
 } // namespace core

@@ -207,7 +207,7 @@ void addFormerDamage(RepairStory& story, const std::vector<FollowUp>& followUps,
             continue;
         }
 
-        const Text cause = problems.size() == 1 ? problems.front() : plainCauseOf(followUp.records);
+        const Text cause = problems.size() == 1 ? problems.front() : plainCauseOfLoss();
         story.causes.emplace(followUp.records.name, cause);
         if (story.happened.size() < kMostFollowUpsOnFront) {
             const Text place = sentence(TR("%1 of %2"), {offsetsPhrase(offsets), arg::path(followUp.records.name)});

@@ -6,7 +6,7 @@ namespace core {
 
 namespace {
 
-/// The follow-ups know the groups, and what the records were like before a repair gave them up.
+/// The follow-ups know the groups, and the losses that no repair has caused.
 void addWhatFollowUpsKnow(LossRow& row, std::span<const FollowUp> followUps)
 {
     std::set<std::string> groups;
@@ -19,11 +19,10 @@ void addWhatFollowUpsKnow(LossRow& row, std::span<const FollowUp> followUps)
                 continue;
             }
             groups.insert(entry.groupsBefore.begin(), entry.groupsBefore.end());
-            if (row.happened.empty()) {
-                const bool wasCutByBroker = followUp.source == FollowUp::Source::ServerLog;
-                row.happened = wasCutByBroker || entry.isAboveWatermark
-                                   ? sentence(TR("A crash destroyed the end of the log"))
-                                   : plainCauseOf(followUp.records);
+            if (row.happened.empty() && entry.isAboveWatermark) {
+                row.happened = sentence(TR("A crash destroyed the end of the log"));
+            } else if (row.happened.empty() && followUp.source == FollowUp::Source::ServerLog) {
+                row.happened = sentence(TR("A startup truncated the log"));
             }
         }
     }
@@ -32,16 +31,9 @@ void addWhatFollowUpsKnow(LossRow& row, std::span<const FollowUp> followUps)
 
 } // namespace
 
-Text plainCauseOf(const AffectedPartition& records)
+Text plainCauseOfLoss()
 {
-    const auto isCorrupt = [](const AffectedEntry& each) {
-        return each.state == RecordState::Corrupt || each.state == RecordState::Unverified;
-    };
-    const auto isGone = [](const AffectedEntry& each) { return each.state == RecordState::Gone; };
-    if (std::ranges::any_of(records.entries, isCorrupt)) {
-        return sentence(TR("Corrupt data"));
-    }
-    return sentence(std::ranges::any_of(records.entries, isGone) ? TR("Missing records") : TR("Accepted as lost"));
+    return sentence(TR("Corrupt or missing records"));
 }
 
 LossTable tableOfPastLosses(const ReportAnswer& answer, std::span<const FollowUp> followUps)
@@ -66,7 +58,7 @@ LossTable tableOfPastLosses(const ReportAnswer& answer, std::span<const FollowUp
         }
         addWhatFollowUpsKnow(row, followUps);
         if (row.happened.empty()) {
-            row.happened = plainCauseOf(partition);
+            row.happened = plainCauseOfLoss();
         }
         table.total.add(row);
         table.rows.push_back(std::move(row));

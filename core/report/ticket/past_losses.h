@@ -5,8 +5,8 @@
 
 namespace core {
 
-/// "Corrupt data" or "Missing records", where no journal at hand names the finding.
-Text plainCauseOf(const AffectedPartition& records);
+/// Where no journal at hand names the finding.
+Text plainCauseOfLoss();
 
 /// Has the lost entries of `answer.records`, which the headline adds up too.
 LossTable tableOfPastLosses(const ReportAnswer& answer, std::span<const FollowUp> followUps);

@@ -203,6 +203,24 @@ private Q_SLOTS:
         QVERIFY2(mentions(ofOne, "may be lost") && !mentions(ofOne, "500 records"), ofOne.c_str());
     }
 
+    void aTruncationThatTheFilesDoNotSettleIsNotCounted()
+    {
+        const auto answerWith = [](const char* file, const std::string& from, const std::string& to) {
+            const test::ScratchCopy copy(recordedCase("unclean-election"));
+            std::string text(test::asText(test::readFile(copy.path + '/' + file)));
+            copy.write(file, text.replace(text.rfind(from), from.size(), to));
+            return test::runCli({"check", copy.path + "/kafka-1", copy.path + "/kafka-2", copy.path + "/server-1.log"})
+                .out;
+        };
+        const std::string inTwoLines = "to offset 2400 below high watermark 2500\n[2027-01-09 11:03:19,000] WARN "
+                                       "Truncating orders-0 to offset 2000 below high watermark 2400";
+        for (const std::string& answer :
+             {answerWith("kafka-2/orders-0/leader-epoch-checkpoint", "2 2000", "1 2000"),
+              answerWith("server-1.log", "to offset 2000 below high watermark 2500", inTwoLines)}) {
+            QVERIFY2(mentions(answer, "DATA LOSS") && !mentions(answer, "to follow a leader"), answer.c_str());
+        }
+    }
+
     /// Segment 0 of orders-1 lacks offsets 2532 to 7187, and a page has overwritten 300 records of app-logs-0.
     void thePlanAndTheClosingReportsHaveTheTable()
     {
