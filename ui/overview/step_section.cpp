@@ -58,7 +58,7 @@ private:
     {
         const QString number = QString::fromStdString(step.number);
         section_.lines.push_back({.text = localized(core::followedBy(step.instruction(), step.outcome)),
-                                  .remark = localized(core::followedBy(step.note, step.loses)),
+                                  .remark = localized(core::followedBy(step.loses, step.note)),
                                   .number = number,
                                   .button = buttonOf(step.does)});
 

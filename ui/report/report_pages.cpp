@@ -651,7 +651,7 @@ private:
                 row.boxes.emplace_back(left, widths[i] - 10, std::vector<Run>{{block.rows[number][i], type}},
                                        core::holdsCounts(column) ? Qt::AlignRight : Qt::AlignLeft);
             }
-            place(std::move(row));
+            place(row);
         }
         if (!block.text.empty()) {
             place(across({{block.text, kSmallType}}, 5));

@@ -75,7 +75,8 @@ private:
             return {};
         }
         const TextArg partition = arg::path(lastName(step.partition));
-        return hasWholeName(english(step.text), partition.text) ? Text() : sentence("%1", {partition});
+        return hasWholeName(english(followedBy(step.text, step.note)), partition.text) ? Text()
+                                                                                       : sentence("%1", {partition});
     }
 
     Text outcomeOf(const Step& step) const

@@ -47,7 +47,7 @@ Text flippedBitTitle(const Finding& finding, const Mark& mark)
 
 Text titleOfCause(const Finding& cause, const Account* account)
 {
-    if (const Text own = shortTitleOf(cause); own != findingTitle(cause)) {
+    if (Text own = shortTitleOf(cause); own != findingTitle(cause)) {
         return own;
     }
     return titleOfPlace(cause, cause.places.empty() ? Mark() : markOf(cause, 0), harmedRange(cause, 0, account));

@@ -216,7 +216,7 @@ private:
 
     Text placeOf(const AffectedPartition& partition) const
     {
-        const Text name = sentence("%1", {arg::path(partition.name)});
+        Text name = sentence("%1", {arg::path(partition.name)});
         const auto survey = surveys_.find(partition.name);
         if (survey == surveys_.end()) {
             return name;

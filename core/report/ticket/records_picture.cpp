@@ -72,8 +72,13 @@ struct PaintedRange {
     OffsetSpan offsets = {};
     const char* label = "";
     bool isExact = true; // each offset is a record with this state
+    bool isPart = false; // the table counts more, whose offsets are unknown
 
-    TextArg count() const { return arg::text(sentence(isExact ? "%1" : "≤%1", {arg::count(offsets.size())})); }
+    TextArg count() const
+    {
+        const char* const exactly = isPart ? "≥%1" : "%1";
+        return arg::text(sentence(isExact ? exactly : "≤%1", {arg::count(offsets.size())}));
+    }
 };
 
 /// The ranges of one replica, worst first. Beside the table of several partitions, what that counts as lost is one.
@@ -81,9 +86,10 @@ std::vector<PaintedRange> paintedRangesOf(const PartitionRecords& records, const
 {
     std::vector<PaintedRange> ranges;
     OffsetSet painted;
-    const auto add = [&](RecordState state, const OffsetSet& offsets, const char* label, bool isExact) {
+    const auto add = [&](RecordState state, const OffsetSet& offsets, const char* label, bool isExact,
+                         bool isPart = false) {
         for (const OffsetSet fresh = offsets - painted; const OffsetSpan& span : fresh.spans()) {
-            ranges.push_back({state, span, label, isExact});
+            ranges.push_back({state, span, label, isExact, isPart});
         }
         painted = painted | offsets;
     };
@@ -106,7 +112,7 @@ std::vector<PaintedRange> paintedRangesOf(const PartitionRecords& records, const
             records.lanes.size() == 1 && each.state == RecordState::Gone && each.bound == CountBound::AtLeast;
         if (each.state != RecordState::Lacked) {
             add(each.state, isLostEnd ? each.offsets.below(lane.account.end()) : offsetsOnLane(each, lane),
-                lookOfRecords(each.state).label, isCounted(each));
+                lookOfRecords(each.state).label, isCounted(each), joinsLost && each.hasUnknownOffsets());
         }
     }
 

@@ -27,10 +27,12 @@ namespace {
 /// Translates an answer and lays it out as blocks, from top to bottom. A section without content has no heading.
 class FrontWriter {
 public:
-    FrontWriter(const ReportHead& head, const ReportAnswer& answer, const ReportLanguage& language)
+    FrontWriter(const ReportHead& head, const ReportAnswer& answer, const ReportLanguage& language,
+                std::size_t mostRows)
         : head_(head)
         , answer_(answer)
         , language_(language)
+        , mostRows_(mostRows)
     {
     }
 
@@ -183,7 +185,7 @@ private:
 
     void addTable()
     {
-        const std::vector<LossRow> rows = printedRows(answer_.table);
+        const std::vector<LossRow> rows = printedRows(answer_.table, mostRows_);
         ReportBlock table{.kind = Kind::Losses, .text = said(exportableSentence(rows.back()))};
         table.columns = filledColumns(rows);
         for (auto& titles = table.rows.emplace_back(); const LossColumn column : table.columns) {
@@ -343,6 +345,7 @@ private:
     const ReportAnswer& answer_;
     const std::string style_{answer_.headline.colour ? severityName(*answer_.headline.colour) : "none"};
     const ReportLanguage& language_;
+    std::size_t mostRows_; // of the table
     std::vector<ReportBlock> blocks_;
 };
 
@@ -351,7 +354,19 @@ private:
 std::vector<ReportBlock> frontBlocks(const ReportHead& head, const ReportAnswer& answer, const ReportLanguage& language,
                                      const ReportLanguage& originLanguage)
 {
-    return FrontWriter(head, answer, language).write(answer.stepsAreForOrigin ? originLanguage : language);
+    const auto pageWith = [&](std::size_t rows) {
+        return FrontWriter(head, answer, language, rows).write(answer.stepsAreForOrigin ? originLanguage : language);
+    };
+    std::vector<ReportBlock> page = pageWith(kMostLossRows);
+
+    // The steps matter more than the last rows, which the evidence has too.
+    constexpr std::size_t kFewestRows = 4;
+    if (answer.table.partitions > kFewestRows + 1 && !printedScale(page)) {
+        if (std::vector<ReportBlock> shorter = pageWith(kFewestRows); printedScale(shorter)) {
+            return shorter;
+        }
+    }
+    return page;
 }
 
 std::string incidentAnchor(std::size_t index)

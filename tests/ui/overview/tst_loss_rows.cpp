@@ -20,7 +20,7 @@ namespace {
 
 QString copyOfRecordedCase(const test::WindowBench& bench, const std::string& name)
 {
-    const QString copy = bench.demo() + u"-case"_s;
+    QString copy = bench.demo() + u"-case"_s;
     test::copyTree(test::fixture("totals/" + name) + '/' + name, copy.toStdString());
     return copy;
 }
