@@ -305,7 +305,7 @@ private Q_SLOTS:
     {
         const std::string cluster = test::fixture("clusters/elected-idle");
         verifyInOrder(test::runCli({"repair", cluster, "--lossless", "--dry-run"}).out,
-                      {"400 records", "4 partitions", "Now: ", "After: ", "1. "});
+                      {"400 records", "4 partitions", "back-0", "Discarded", "idle-0", "Saved", "Total", "1. "});
     }
 
     void anEmptyPlanNamesTheProblemThatItLeaves()
