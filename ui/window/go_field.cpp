@@ -132,10 +132,18 @@ void GoField::setNavigator(Navigator* navigator)
     }
 }
 
+/// A second press of the shortcut must not forget where the focus came from.
+void GoField::takeFocus()
+{
+    if (!hasFocus()) {
+        before_ = QApplication::focusWidget();
+    }
+    setFocus(Qt::ShortcutFocusReason);
+}
+
 void GoField::start()
 {
-    before_ = QApplication::focusWidget();
-    setFocus(Qt::ShortcutFocusReason);
+    takeFocus();
     wasChosen_ = true; // also if it had the focus already
     selectAll();
     refresh();
@@ -143,8 +151,7 @@ void GoField::start()
 
 void GoField::startCommand()
 {
-    before_ = QApplication::focusWidget();
-    setFocus(Qt::ShortcutFocusReason);
+    takeFocus();
     setText(QStringLiteral(">"));
     refresh();
 }

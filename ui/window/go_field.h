@@ -57,6 +57,7 @@ private:
     void goTo(const GoTarget& target);
     /// Empties the field and hides its list. Returns what was typed.
     QString dismiss();
+    void takeFocus();
     void leave();
     QListWidgetItem* addRow(const QString& label, std::function<void()> run);
     void listExplanation(const QString& label);

@@ -167,6 +167,23 @@ private Q_SLOTS:
         QCOMPARE(bench.workspace().page(), u"log"_s);
     }
 
+    void theGoFieldReturnsTheFocusAlsoAfterASecondShortcut()
+    {
+        test::WindowBench bench;
+        bench.open(bench.orders());
+        bench.window().activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&bench.window()));
+        bench.settle();
+        QWidget* const before = bench.window().verdictBar()->primaryButton();
+        before->setFocus();
+
+        ui::GoField* const go = bench.window().goField();
+        go->startCommand();
+        go->startCommand();
+        QTest::keyClick(go, Qt::Key_Escape);
+        QVERIFY(before->hasFocus());
+    }
+
     void aCancelledCommandDoesNotRunLater()
     {
         test::WindowBench bench;
