@@ -62,7 +62,8 @@ private Q_SLOTS:
         QVERIFY(logsOfReplica("case/kafka-1/cd-0") == logsOfReplica("case/kafka-2/cd-0"));
         QVERIFY(StepBench::problems("case").empty());
         const std::string report = StepBench::run("report case --length short --output -").out;
-        QVERIFY2(mentions(report, " 150 records") && !mentions(report, "180 "), report.c_str());
+        const std::string beforeTimes = report.substr(0, report.find("### ")); // whose milliseconds can be 180
+        QVERIFY2(mentions(report, " 150 records") && !mentions(beforeTimes, "180 "), report.c_str());
 
         QCOMPARE(StepBench::run("undo case --yes").exitCode, 0);
         QVERIFY(logsOfReplica("case/kafka-1/cd-0") == before);
