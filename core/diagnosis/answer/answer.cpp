@@ -4,9 +4,7 @@
 #include <set>
 
 #include "core/diagnosis/answer_types/loss_words.h"
-#include "core/diagnosis/catalogue/named_facts.h"
 #include "core/diagnosis/follow_up/follow_up.h"
-#include "core/diagnosis/headlines/problem_words.h"
 #include "core/diagnosis/headlines/source_question.h"
 #include "core/diagnosis/incidents/first_minutes.h"
 #include "core/diagnosis/permission/permission_words.h"

@@ -45,6 +45,11 @@ Text flippedBitTitle(const Finding& finding, const Mark& mark)
 
 } // namespace
 
+Text titleOfDestroyedEnd()
+{
+    return sentence(TR("A crash destroyed the end of the log"));
+}
+
 Text titleOfCause(const Finding& cause, const Account* account)
 {
     if (Text own = shortTitleOf(cause); own != findingTitle(cause)) {

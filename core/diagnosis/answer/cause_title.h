@@ -15,6 +15,9 @@ Text titleOfPlace(const Finding& finding, const Mark& mark, const AccountRange* 
 /// For a row that knows neither places nor offsets.
 Text shortTitleOf(const Finding& cause);
 
+/// For records above the high watermark, whichever finding shows the crash.
+Text titleOfDestroyedEnd();
+
 Text misplacedDataTitle(std::uint64_t bytes, const Finding& finding);
 
 } // namespace core

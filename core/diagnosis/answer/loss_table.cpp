@@ -210,7 +210,7 @@ private:
                         ? labelOfLostRecords()
                         : labelOf(problem.incident->first);
         row.happened = row.hasDestroyedEnd
-                           ? sentence(TR("A crash destroyed the end of the log"))
+                           ? titleOfDestroyedEnd()
                            : titleOfCause(*problem.finding, account != accounts_.end() ? account->second : nullptr);
     }
 
@@ -371,6 +371,19 @@ LossRow recordsOfRow(const AffectedPartition& partition)
     return row;
 }
 
+LossTable lossTableOfRows(std::vector<LossRow> rows)
+{
+    std::ranges::stable_sort(rows, std::greater(), [](const LossRow& row) { return row.lost.count(); });
+
+    LossTable table{.rows = std::move(rows), .total = {.place = sentence(TR("Total"))}};
+    table.partitions = table.rows.size();
+    for (LossRow& row : table.rows) {
+        row.place = sentence("%1", {arg::path(row.partition)});
+        table.total.add(row);
+    }
+    return table;
+}
+
 LossTable lossTableOfPlan(const AffectedRecords& planned, std::span<const Finding> problems)
 {
     std::map<std::string, const Finding*> worst; // by partition
@@ -381,24 +394,20 @@ LossTable lossTableOfPlan(const AffectedRecords& planned, std::span<const Findin
         }
     }
 
-    LossTable table{.total = {.place = sentence(TR("Total"))}};
+    std::vector<LossRow> rows;
     for (const AffectedPartition* const partition : planned.worstFirst()) {
         LossRow row = recordsOfRow(*partition);
         if (!row.hasRecords()) {
             continue;
         }
-        row.place = sentence("%1", {arg::path(partition->name)});
         if (row.hasDestroyedEnd) {
-            row.happened = sentence(TR("A crash destroyed the end of the log"));
+            row.happened = titleOfDestroyedEnd();
         } else if (const Finding* const cause = worst[partition->name]) {
             row.happened = titleOfCause(*cause, /*account=*/nullptr);
         }
-        table.total.add(row);
-        table.rows.push_back(std::move(row));
+        rows.push_back(std::move(row));
     }
-    std::ranges::stable_sort(table.rows, std::greater(), [](const LossRow& row) { return row.lost.count(); });
-    table.partitions = table.rows.size();
-    return table;
+    return lossTableOfRows(std::move(rows));
 }
 
 LossTable lossTableOf(const Assessment& assessment, std::span<const CaseIncident* const> problems,

@@ -73,6 +73,9 @@ struct LossTable {
 LossTable lossTableOf(const Assessment& assessment, std::span<const CaseIncident* const> problems,
                       const AnswerScope& scope);
 
+/// Names each row by its partition, puts those first that lose most, and adds them up. Each must have records.
+LossTable lossTableOfRows(std::vector<LossRow> rows);
+
 /// `planned` says what a plan makes of the records, and `problems` are those that it was made for.
 LossTable lossTableOfPlan(const AffectedRecords& planned, std::span<const Finding> problems);
 

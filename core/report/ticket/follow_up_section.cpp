@@ -144,14 +144,8 @@ void addLossesToTable(ReportAnswer& answer, std::span<const FollowUp> followUps)
         }
     }
 
-    RecordCount lost;
-    for (const PartitionRecords& partition : answer.records) {
-        for (const AffectedEntry& entry : partition.entries) {
-            if (isLost(entry.state)) {
-                lost += entry.records();
-            }
-        }
-    }
+    answer.table = tableOfPastLosses(answer, followUps);
+    const RecordCount& lost = answer.table.total.lost;
     answer.story.loss = lost.count() > 0 ? permanentLossSentence(lost) : followUpTotal(followUps);
 }
 
@@ -239,7 +233,6 @@ void addFollowUps(ReportAnswer& answer, const Assessment& assessment)
 
     if (answer.problems.empty()) {
         addLossesToTable(answer, all);
-        answer.table = tableOfPastLosses(answer, all);
         answer.story.loss = followedBy(answer.story.loss, beyondTotalSentence(all));
         if (answer.headline.colour != Severity::Loss) {
             answer.headline.colour = std::ranges::any_of(all, mayHaveLostRecords) ? Severity::Loss : Severity::Wrong;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/diagnosis/answer/cause_title.h"
+
 namespace core {
 
 namespace {
@@ -20,7 +22,7 @@ void addWhatFollowUpsKnow(LossRow& row, std::span<const FollowUp> followUps)
             }
             groups.insert(entry.groupsBefore.begin(), entry.groupsBefore.end());
             if (row.happened.empty() && entry.isAboveWatermark) {
-                row.happened = sentence(TR("A crash destroyed the end of the log"));
+                row.happened = titleOfDestroyedEnd();
             } else if (row.happened.empty() && followUp.source == FollowUp::Source::ServerLog) {
                 row.happened = sentence(TR("A startup truncated the log"));
             }
@@ -38,9 +40,9 @@ Text plainCauseOfLoss()
 
 LossTable tableOfPastLosses(const ReportAnswer& answer, std::span<const FollowUp> followUps)
 {
-    LossTable table{.total = {.place = sentence(TR("Total"))}};
+    std::vector<LossRow> rows;
     for (const PartitionRecords& partition : answer.records) {
-        LossRow row{.partition = partition.name, .place = sentence("%1", {arg::path(partition.name)})};
+        LossRow row{.partition = partition.name};
         std::vector<DatedSpan> written;
         for (const AffectedEntry& entry : partition.entries) {
             if (isLost(entry.state)) {
@@ -60,13 +62,9 @@ LossTable tableOfPastLosses(const ReportAnswer& answer, std::span<const FollowUp
         if (row.happened.empty()) {
             row.happened = plainCauseOfLoss();
         }
-        table.total.add(row);
-        table.rows.push_back(std::move(row));
+        rows.push_back(std::move(row));
     }
-
-    std::ranges::stable_sort(table.rows, std::greater(), [](const LossRow& row) { return row.lost.count(); });
-    table.partitions = table.rows.size();
-    return table;
+    return lossTableOfRows(std::move(rows));
 }
 
 } // namespace core
