@@ -17,28 +17,16 @@ struct Placeholder {
     const char* meaning;
 };
 
-constexpr Placeholder kPlaceholdersOfOrigin[] = {
+constexpr Placeholder kPlaceholders[] = {
     {"KAFKA_USER", TR("KAFKA_USER is the user that runs the broker.")},
     {kLogDirPlaceholder, TR("LOG_DIR is the path of the log directory.")},
     {"SETTINGS", TR("SETTINGS is the broker's server.properties.")},
     {"SERVER_PROPERTIES", TR("SERVER_PROPERTIES is the node's own server.properties.")},
     {"LOGS", TR("LOGS is the folder with server.log.")},
     {"HOST:PORT", TR("HOST:PORT is the address of a running broker.")},
-};
-
-constexpr Placeholder kPlaceholdersOfAccess[] = {
     {kClientPropertiesPlaceholder, TR("CLIENT_PROPERTIES is a file with an administrator's SASL or TLS settings.")},
     {kZooKeeperPlaceholder, TR("ZOOKEEPER_CONNECT is the value of zookeeper.connect.")},
 };
-
-void explainPlaceholders(std::vector<Text>& notes, const Command& command, std::span<const Placeholder> known)
-{
-    for (const Placeholder& placeholder : known) {
-        if (command.leavesOpen(placeholder.name)) {
-            notes.push_back(sentence(placeholder.meaning));
-        }
-    }
-}
 
 std::string backupFolderOnHost(const Origin& origin)
 {
@@ -113,25 +101,6 @@ std::string workFolderOnHost(const Origin& origin)
     return "/var/tmp/seglens";
 }
 
-bool needsProgramBrought(const Command& command)
-{
-    const bool isOnBareHost = command.place.kind != CommandPlace::Kind::ThisMachine && !command.place.hasProgram;
-    return isOnBareHost && std::ranges::count(command.links(), Command::Tool::Seglens, &Command::tool) > 0;
-}
-
-Text bringProgramText(const CommandPlace& place)
-{
-    const TextArgs folderAndUser{arg::path(parentPath(place.program)), arg::path(place.user)};
-    if (place.kind == CommandPlace::Kind::Container) {
-        return sentence(TR("Copy the static program seglens into a lasting folder that user %2 owns, "
-                           "and make it executable. That folder becomes %1 in the commands."),
-                        folderAndUser);
-    }
-    return sentence(TR("Copy the static program seglens into a new folder, %1, that user %2 owns, and make it "
-                       "executable. If that place is noexec, use another outside the log directories."),
-                    folderAndUser);
-}
-
 Command collectorCommand(const Origin& origin, const CollectorManifest* manifest, const CollectorCall& call)
 {
     Command command(call.metadataLog ? "seglens-collect -m" : "seglens-collect");
@@ -169,19 +138,18 @@ std::vector<Text> notesOnCommand(const Command& command)
                      {arg::path(kWorkFolderInContainer)}));
     }
 
-    const bool usesKafkaTool = std::ranges::count(command.words, CommandWord::Kind::KafkaTool, &CommandWord::kind) > 0;
-    if (usesKafkaTool && place.kafkaToolsFolder.empty()) {
-        notes.push_back(sentence(TR("Kafka's bin folder must be on the PATH. Confluent's tools have no .sh.")));
+    const bool runsSeglens = std::ranges::count(command.links(), Command::Tool::Seglens, &Command::tool) > 0;
+    if (runsSeglens && place.kind != CommandPlace::Kind::ThisMachine && !place.hasProgram) {
+        notes.push_back(sentence(TR("%1 is the static program. Copy it there on each host, into a folder that user %2 "
+                                    "owns, and make it executable."),
+                                 {arg::path(place.program), arg::path(place.user)}));
     }
-    explainPlaceholders(notes, command, kPlaceholdersOfOrigin);
-    explainPlaceholders(notes, command, kPlaceholdersOfAccess);
-    return notes;
-}
 
-std::vector<Text> notesOnAccess(const Command& command)
-{
-    std::vector<Text> notes;
-    explainPlaceholders(notes, command, kPlaceholdersOfAccess);
+    for (const Placeholder& placeholder : kPlaceholders) {
+        if (command.leavesOpen(placeholder.name)) {
+            notes.push_back(sentence(placeholder.meaning));
+        }
+    }
     return notes;
 }
 

@@ -24,11 +24,6 @@ std::string settingsOnHost(const Origin& origin);
 /// Returns the folder for the program and its backups, not quoted. It lies outside every log dir.
 std::string workFolderOnHost(const Origin& origin);
 
-/// Whether the command runs Seglens on a host that does not have it yet.
-bool needsProgramBrought(const Command& command);
-/// Tells the user to put the program into that folder.
-Text bringProgramText(const CommandPlace& place);
-
 struct CollectorCall {
     std::vector<std::string> names = {}; // of partitions and segments, not quoted
     bool metadataLog = false;
@@ -39,9 +34,7 @@ struct CollectorCall {
 /// `manifest` is that of the broker's last archive, or null. Once an archive has had journals, all later ones get them.
 Command collectorCommand(const Origin& origin, const CollectorManifest* manifest, const CollectorCall& call);
 
-/// Says what the placeholders of a command stand for, and how to use a container and Kafka's tools.
+/// Says what the placeholders of a command stand for, and where its program comes from if the host lacks it.
 std::vector<Text> notesOnCommand(const Command& command);
-/// The same only for the placeholders that withAccess() adds.
-std::vector<Text> notesOnAccess(const Command& command);
 
 } // namespace core

@@ -68,9 +68,6 @@ Actions stepsFromCatalogue(const Finding& fix)
     if (fix.confirmFrom != nullptr) {
         specs.insert(specs.begin(), fix.confirmFrom->confirm);
     }
-    if (const StepSpec& verify = checkRow(fix.id).verify; verify.text != nullptr && isProblem(fix)) {
-        specs.push_back(verify);
-    }
 
     Actions steps;
     for (const StepSpec& spec : specs) {
@@ -229,6 +226,8 @@ std::optional<WorkOfHost> workOfHost(const JsonNode& steps)
             work.need = HostIncident::Need::ByHand;
         }
         work.stops |= kind == "stop";
+        work.boundsLoss |=
+            kind == "repair" && untrusted::textOf(step["command"]).find(" --only-offsets ") != std::string::npos;
         if (kind == "stop" || kind == "check" || kind == "start" || untrusted::isTrue(step["rehearsed"])) {
             continue;
         }

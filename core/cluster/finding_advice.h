@@ -33,6 +33,7 @@ struct WorkOfHost {
 
     HostIncident::Need need = HostIncident::Need::Nothing;
     bool stops = false;
+    bool boundsLoss = false; // a repair has --only-offsets
 };
 
 /// Nothing without steps, and for those of Seglens 0.2, which have no kinds.

@@ -39,6 +39,7 @@ struct OwnRepairs {
     Text loses = {};                      // by such a one
     bool salvages = false;                // one gives up batches, so the other replicas decide about it
     bool changesOwner = false;
+    bool failsIfLossless = false; // the host has tried it, and only a command that may lose something helps
 
     void add(const OwnRepairs& other);
 };

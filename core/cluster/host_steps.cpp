@@ -18,7 +18,7 @@ void addCatalogueStep(Actions& steps, const StepSpec& spec, const Finding& findi
 
     // There is no step if the finding lacks a fact that the text names.
     if (std::optional<Action> step = stepOfRow(spec, finding, RowPaths{logDir.commandPath()})) {
-        if (!step->command.empty()) {
+        if (!step->command.empty() || spec.replacesLogDir) {
             placeAdvice(*step, logDir.host);
         }
         step->partition = finding.partition();

@@ -80,7 +80,8 @@ void addToRepairOfHost(const LocalIncident& incident, MergedCauses& causes)
     const bool hasRepair = !incident.repairs.ids.empty() || repair.changesLog() || repair.restoresBits ||
                            (incident.isPlanned && incident.repairs.salvages);
     const bool mayDoHarm = incident.need == HostIncident::Need::Unknown && incident.repairs.mustBeNamed;
-    if (mayDoHarm || !hasRepair || (needsComparison && !incident.isPlanned)) {
+    const bool wouldChangeNothing = repair.repeatsFailedTry() && incident.repairs.salvages && repair.restoresBits;
+    if (mayDoHarm || !hasRepair || wouldChangeNothing || (needsComparison && !incident.isPlanned)) {
         repair.isUndecided = true;
     }
 }

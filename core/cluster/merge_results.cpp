@@ -32,6 +32,7 @@
 #include "core/cluster/merged_permission.h"
 #include "core/cluster/merged_procedure.h"
 #include "core/cluster/merged_rescues.h"
+#include "core/cluster/misplaced_volumes.h"
 #include "core/cluster/outdated_voters.h"
 #include "core/cluster/partition_incidents.h"
 #include "core/cluster/result_reader.h"
@@ -203,6 +204,7 @@ public:
         reportUnlistedReplicas(logDirs_, groups_, causes);
         reportWipedHosts(logDirs_, localIncidents_, causes);
         reportWronglyFormattedHosts(logDirs_, localIncidents_, causes);
+        const std::set<std::size_t> withOthersFiles = reportMisplacedVolumes(logDirs_, localIncidents_, causes);
         // No order of starts helps until the other voters can elect a leader.
         if (!reportLostQuorums(logDirs_, findings, localIncidents_, causes)) {
             reportForgottenElections(logDirs_, localIncidents_, causes);
@@ -218,6 +220,11 @@ public:
         }
 
         report_.assessment.startPermission = permission.judge();
+        for (BrokerPermission& broker : report_.assessment.startPermission.brokers) {
+            if (withOthersFiles.contains(*broker.broker)) {
+                broker.node.reset(); // it would name the broker that rightly has this ID
+            }
+        }
         MergedWork work = std::move(causes).finish();
         work.resets = groups_.resets(logDirs_);
         report_.assessment.deletions = mergedDeletions(std::move(deletions_));

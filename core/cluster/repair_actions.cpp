@@ -165,7 +165,11 @@ private:
                 destroyedEnds.insert(dir);
                 destroyedFrom = *repair.destroyedFrom;
             }
-            if (repair.own.mustBeNamed && !repair.changesLog() && !repair.restoresBits && repair.donors.empty()) {
+            // No replica has the destroyed end, which --lossless would keep as the evidence of a loss.
+            const bool removesDestroyedEnd =
+                repair.destroyedFrom && repair.repeatsFailedTry() && !repair.own.ids.empty();
+            const bool isOnlyOwn = !repair.restoresBits && repair.donors.empty();
+            if (isOnlyOwn && (removesDestroyedEnd || (repair.own.mustBeNamed && !repair.changesLog()))) {
                 named.partitions.insert(dir);
                 named.ids.insert(repair.own.ids.begin(), repair.own.ids.end());
                 loses = repair.own.loses.empty() ? loses : repair.own.loses;

@@ -27,6 +27,8 @@ struct ReplicaRepair {
     OwnRepairs own = {};
     bool isUndecided = false; // the results say too little to bound a repair, so the steps ask for the files
 
+    /// Whether a lossless command would find only the files on which the host has tried one in vain.
+    bool repeatsFailedTry() const { return own.failsIfLossless && donors.empty() && bound.empty(); }
     bool changesLog() const { return restored > 0 || !bound.empty() || destroyedFrom; }
 };
 

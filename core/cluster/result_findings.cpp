@@ -148,6 +148,7 @@ void OwnRepairs::add(const OwnRepairs& other)
     loses = loses.empty() ? other.loses : loses;
     salvages = salvages || other.salvages;
     changesOwner = changesOwner || other.changesOwner;
+    failsIfLossless = failsIfLossless || other.failsIfLossless;
 }
 
 void ResultFindings::add(const JsonNode& json, Severity severity)
@@ -231,6 +232,7 @@ void ResultFindings::addIncidentTexts(const JsonNode& incident)
     const std::optional<WorkOfHost> work = workOfHost(incident["steps"]);
     if (work && !needsNoAction(findings_[cause])) {
         described.need = work->need;
+        described.repairs.failsIfLossless = work->boundsLoss;
         workOfCause_[cause] = *work;
     }
 

@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "core/base/escape.h"
+#include "core/cluster/misplaced_volumes.h"
 #include "core/io/path.h"
 #include "core/remedy/steps/command_lines/cluster_proof.h"
 
@@ -67,6 +68,13 @@ const LogDirInfo* logDirWithNodeId(const HostResult& result)
     return found != result.logDirs.end() ? &found->info : nullptr;
 }
 
+/// The node ID in such a result says nothing about its host.
+bool hasFilesOfOtherNode(const HostResult& result)
+{
+    return std::ranges::any_of(result.incidents,
+                               [](const HostIncident& each) { return refusesStoredId(each.cause()); });
+}
+
 bool areOfSameHost(const NamedResult& one, const NamedResult& other)
 {
     const LogDirInfo* const a = logDirWithNodeId(one.result);
@@ -75,6 +83,9 @@ bool areOfSameHost(const NamedResult& one, const NamedResult& other)
     const bool areOfOtherSteps = one.purpose != other.purpose || one.closingNumber != other.closingNumber;
     if (a == nullptr || b == nullptr) {
         return haveSameName && areOfOtherSteps;
+    }
+    if (hasFilesOfOtherNode(one.result) || hasFilesOfOtherNode(other.result)) {
+        return haveSameName;
     }
 
     // The steps can give a node another cluster ID, and an empty folder has none.

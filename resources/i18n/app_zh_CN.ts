@@ -9382,10 +9382,6 @@
         <translation>配置中的 ID 被更改，或挂载了另一个 broker 的卷。副本是分配给已存储的 ID 的。</translation>
     </message>
     <message>
-        <source>Set broker.id or node.id to the stored ID, or mount this broker&apos;s own volume. Do not delete meta.properties: under a new ID the broker does not serve these partitions.</source>
-        <translation>将 broker.id 或 node.id 设为已存储的 ID，或挂载该 broker 自己的卷。不要删除 meta.properties：使用新 ID 时 broker 不会提供这些分区。</translation>
-    </message>
-    <message>
         <source>The controller started with an empty set of voters.</source>
         <translation>控制器启动时的投票者集合为空。</translation>
     </message>
@@ -11770,14 +11766,6 @@
         <translation>broker 会拒绝所有使用该压缩算法的批次。该库需要 glibc、匹配的 CPU 架构，以及允许执行的临时目录。</translation>
     </message>
     <message>
-        <source>Once group {group} runs again, verify that its committed offsets advance.</source>
-        <translation>消费者组 {group} 重新运行后，请确认其已提交的偏移量在前进。</translation>
-    </message>
-    <message>
-        <source>Verify that the broker no longer logs NotEnoughReplicasException.</source>
-        <translation>请确认 broker 不再记录新的 NotEnoughReplicasException。</translation>
-    </message>
-    <message>
         <source>The batch at position %1 has offset %2, but lower offsets follow it.</source>
         <translation>位置 %1 处的批次偏移量为 %2，但其后的偏移量更小。</translation>
     </message>
@@ -11992,10 +11980,6 @@
     <message>
         <source>If it repeats for minutes, check that ZooKeeper still has the topics. Then restart the broker that sends the older epoch.</source>
         <translation>如果持续数分钟，请检查 ZooKeeper 中是否仍有这些主题。然后重启发送较旧 epoch 的 broker。</translation>
-    </message>
-    <message>
-        <source>Verify that {owner} has all its state. A running process may hold the only copy, so export the state before a restart.</source>
-        <translation>请确认 {owner} 的状态完整。正在运行的进程可能持有唯一的一份，因此重启前请先导出。</translation>
     </message>
     <message>
         <source>The operating system refused a read or write. The volume is broken, detached or mounted read-only.</source>
@@ -12628,10 +12612,6 @@
     <message>
         <source>Correct the name in the client. Look for spaces, quotes and commas around it.</source>
         <translation>请在客户端中更正该名称，并留意其前后的空格、引号和逗号。</translation>
-    </message>
-    <message>
-        <source>Verify that every partition has a leader and a full ISR.</source>
-        <translation>确认每个分区都有 leader 且 ISR 完整。</translation>
     </message>
     <message>
         <source>The cluster metadata or kafka-topics --describe shows a partition that has no leader, or fewer in-sync replicas than min.insync.replicas. Such a partition rejects writes with acks=all.</source>
@@ -13844,10 +13824,6 @@
     <message>
         <source>Hosts fully checked: %1 of %2. Partitions: %3, replicas: %4.</source>
         <translation>已完整检查的主机：%1/%2。分区：%3，副本：%4。</translation>
-    </message>
-    <message>
-        <source>On %1: %2</source>
-        <translation>在 %1 上：%2</translation>
     </message>
     <message>
         <source>Kafka parses all its settings before it loads any log. It exits at the first value that has the wrong type for its setting.</source>
@@ -18118,10 +18094,6 @@
         <translation>最后批次的时间</translation>
     </message>
     <message>
-        <source>Verify that read_committed consumers get past offset {lastStableOffset}.</source>
-        <translation>请确认 read_committed 消费者能越过偏移量 {lastStableOffset}。</translation>
-    </message>
-    <message>
         <source>read_committed consumers of {dir} have been blocked at offset {lastStableOffset} for {age}.</source>
         <translation>{dir} 的 read_committed 消费者已在偏移量 {lastStableOffset} 处被阻塞 {age}。</translation>
     </message>
@@ -20325,10 +20297,6 @@
         <source>cleanup.policy includes compact, and later records have the same keys.</source>
         <translation>cleanup.policy 包含 compact，且之后的消息有相同的键。</translation>
     </message>
-    <message>
-        <source>If consumers need every record, set cleanup.policy=delete. This does not restore the removed records.</source>
-        <translation>如果消费者需要每一条消息，请设置 cleanup.policy=delete。已移除的消息不会恢复。</translation>
-    </message>
     <message numerus="yes">
         <source>up to %n records</source>
         <translation>
@@ -21762,10 +21730,6 @@
         <translation>重新创建日志清理线程检查点文件。</translation>
     </message>
     <message>
-        <source>Set {settings}, or mount the volume of broker {configured}.</source>
-        <translation>设置 {settings}，或挂载 broker {configured} 的卷。</translation>
-    </message>
-    <message>
         <source>Go back to the earlier Kafka version and settings: {brokerId}, zookeeper.connect, and no process.roles. The topics are still in ZooKeeper.</source>
         <translation>退回之前的 Kafka 版本和配置：{brokerId}、zookeeper.connect，且不设置 process.roles。主题仍在 ZooKeeper 中。</translation>
     </message>
@@ -21862,10 +21826,6 @@
     <message>
         <source>the container&apos;s CLUSTER_ID, or --cluster-id of kafka-storage.sh format</source>
         <translation>容器的 CLUSTER_ID，或 kafka-storage.sh format 的 --cluster-id</translation>
-    </message>
-    <message>
-        <source>Set %1, or mount this broker&apos;s own volume. Do not delete meta.properties: under a new ID the broker does not serve these partitions.</source>
-        <translation>设置 %1，或挂载此 broker 自己的卷。不要删除 meta.properties：使用新 ID 时，broker 不会为这些分区提供服务。</translation>
     </message>
     <message>
         <source>%1, but data is lost or at risk</source>
@@ -22604,10 +22564,6 @@
         <translation>请重启增加分区后尚未重启过的每个 broker。要从消费者组原来的位置继续，请停止该组，并将其重置到 seglens groups 中标为 Orphaned 的偏移量。</translation>
     </message>
     <message>
-        <source>Retention keeps deleting older state. Before you restore what the application is missing, set {required} on the topic.</source>
-        <translation>保留策略会继续删除较早的状态。在恢复应用缺失的内容之前，请先在主题上设置 {required}。</translation>
-    </message>
-    <message>
         <source>The history has to be rebuilt: with snapshot.mode=recovery if no schema changed since the connector stopped, otherwise with a new snapshot. Before that, set {required} on the topic.</source>
         <translation>需要重建历史：如果连接器停止后表结构未变，可使用 snapshot.mode=recovery，否则需重新做快照。在此之前，请先在主题上设置 {required}。</translation>
     </message>
@@ -22734,10 +22690,6 @@
     <message>
         <source>The topic IDs differ, %1 and %2: these are not replicas of one partition.</source>
         <translation>主题 ID 不同，分别是 %1 和 %2：它们不是同一分区的副本。</translation>
-    </message>
-    <message>
-        <source>Verify that the error is not logged again.</source>
-        <translation>确认日志中不再出现此错误。</translation>
     </message>
     <message>
         <source>{problem}. {broker} logged this.</source>
@@ -26426,24 +26378,12 @@
         <translation>节点 %1</translation>
     </message>
     <message>
-        <source>Copy the static program seglens into a lasting folder that user %2 owns, and make it executable. That folder becomes %1 in the commands.</source>
-        <translation>把静态程序 seglens 复制到一个属于用户 %2 的持久目录中，并赋予执行权限。该目录在命令中写作 %1。</translation>
-    </message>
-    <message>
-        <source>Copy the static program seglens into a new folder, %1, that user %2 owns, and make it executable. If that place is noexec, use another outside the log directories.</source>
-        <translation>把静态程序 seglens 复制到属于用户 %2 的新目录 %1 中，并赋予执行权限。如果该位置以 noexec 挂载，请改用日志目录之外的其他位置。</translation>
-    </message>
-    <message>
         <source>Run all commands in a helper container with the image, volumes and user of the broker&apos;s container, and with its settings and server logs at the same paths. Mount a lasting folder at %1 and work in it, so that backups and results outlive the helper.</source>
         <translation>请在辅助容器中运行所有命令：镜像、卷和用户与 broker 的容器相同，其配置文件和服务端日志也位于相同的路径。把一个持久目录挂载到 %1 并在其中操作，这样辅助容器删除后备份和结果仍会保留。</translation>
     </message>
     <message>
         <source>For this command only, run the helper container as root.</source>
         <translation>只有这条命令需要以 root 运行辅助容器。</translation>
-    </message>
-    <message>
-        <source>Kafka&apos;s bin folder must be on the PATH. Confluent&apos;s tools have no .sh.</source>
-        <translation>Kafka 的 bin 目录必须在 PATH 中。Confluent 的工具没有 .sh 后缀。</translation>
     </message>
     <message>
         <source>In the commands, replace each placeholder with the path of that log directory on its host: {placeholders}.</source>
@@ -28786,10 +28726,6 @@
         <translation>按照 seglens explain adoption 的说明，沿用旧的日志起始偏移量。</translation>
     </message>
     <message>
-        <source>If you have repaired the files since this was logged, start the broker and check again with its new server log. The next steps are for an error that returns.</source>
-        <translation>如果在这条日志之后已修复过文件，请启动 broker，并用新的服务端日志再次检查。后续步骤仅用于错误再次出现的情况。</translation>
-    </message>
-    <message>
         <source>Restart the broker, or recreate its container, as docker compose up does. If the value does not change, an environment variable or a dynamic setting overrides the file.</source>
         <translation>重启 broker，或重新创建其容器（如 docker compose up）。如果该值没有变化，说明环境变量或动态配置覆盖了该文件。</translation>
     </message>
@@ -29314,20 +29250,12 @@
         <translation>此操作可以撤销。</translation>
     </message>
     <message>
-        <source>Save the current leaders of all partitions.</source>
-        <translation>保存所有分区当前的 leader。</translation>
-    </message>
-    <message>
         <source>Copy the saved description of the topics to each host, as topics.txt.</source>
         <translation>把保存的主题描述复制到每台主机，命名为 topics.txt。</translation>
     </message>
     <message>
         <source>Write a new result.</source>
         <translation>生成新的检查结果。</translation>
-    </message>
-    <message>
-        <source>Copy the new results of all hosts to this one, and merge them.</source>
-        <translation>把所有主机的新结果复制到这台主机，并合并它们。</translation>
     </message>
     <message>
         <source>Delete the fetched copies, and check all files.</source>
@@ -30914,14 +30842,6 @@
     <message>
         <source>Unexpired records that it deletes, at most</source>
         <translation>最多会删除的未过期消息数</translation>
-    </message>
-    <message>
-        <source>To free {freed} on each replica of {dir}, delete its records below offset {newLogStart} while the broker runs. seglens retention shows this for each partition.</source>
-        <translation>要在 {dir} 的每个副本上释放 {freed}，请在 broker 运行时删除其偏移量 {newLogStart} 之前的消息。seglens retention 会为每个分区给出这些数字。</translation>
-    </message>
-    <message>
-        <source>Up to {unexpiredRecords} records that may not have expired, on all replicas.</source>
-        <translation>所有副本上最多 {unexpiredRecords} 条可能尚未过期的消息。</translation>
     </message>
     <message>
         <source>This segment and all later ones are not deleted by age until {retention} (assumed) after that timestamp.</source>
@@ -33476,6 +33396,122 @@
     <message>
         <source>Corrupt or missing records</source>
         <translation>消息损坏或缺失</translation>
+    </message>
+    <message>
+        <source>Mount this broker&apos;s own volume. If no other broker has the stored ID, set broker.id or node.id to it instead. Do not delete meta.properties: under a new ID the broker does not serve these partitions.</source>
+        <translation>请挂载该 broker 自己的卷。如果没有其他 broker 使用已存储的 ID，也可以把 broker.id 或 node.id 设为该 ID。不要删除 meta.properties：使用新 ID 时，broker 不会提供这些分区。</translation>
+    </message>
+    <message>
+        <source>%1 is the static program. Copy it there on each host, into a folder that user %2 owns, and make it executable.</source>
+        <translation>%1 是静态程序。请在每台主机上把它复制到该位置，所在目录应属于用户 %2，并赋予执行权限。</translation>
+    </message>
+    <message>
+        <source>Mount this broker&apos;s own volume. If no other broker has the stored ID, set %1 instead. Do not delete meta.properties: under a new ID the broker does not serve these partitions.</source>
+        <translation>请挂载该 broker 自己的卷。如果没有其他 broker 使用已存储的 ID，也可以设置 %1。不要删除 meta.properties：使用新 ID 时，broker 不会提供这些分区。</translation>
+    </message>
+    <message>
+        <source>The files no longer show this error. Start the broker, and check again with its new server log. The next steps are for an error that returns.</source>
+        <translation>文件中已没有这个错误。请启动 broker，再连同新的服务端日志重新检查。后续步骤适用于错误再次出现的情况。</translation>
+    </message>
+    <message>
+        <source>Topics without a size limit have filled the disk</source>
+        <translation>没有大小上限的主题写满了磁盘</translation>
+    </message>
+    <message>
+        <source>Kafka has no limit for a log directory as a whole. Without retention.bytes, a topic grows as fast as it is written until its records expire, so the disk can fill up again.</source>
+        <translation>Kafka 不限制整个日志目录的大小。没有 retention.bytes 时，主题在消息过期之前会随写入不断增长，因此磁盘可能再次写满。</translation>
+    </message>
+    <message>
+        <source>The disk was full, and can fill up again. No size limit applies to {topics} ({bytes}).</source>
+        <translation>磁盘曾被写满，而且可能再次写满。{topics}（{bytes}）没有大小上限。</translation>
+    </message>
+    <message>
+        <source>Set retention.bytes on the large topics.</source>
+        <translation>请为较大的主题设置 retention.bytes。</translation>
+    </message>
+    <message>
+        <source>To keep the disk from filling up again, limit the partitions of {topics} to their present size.</source>
+        <translation>为避免磁盘再次写满，请把 {topics} 的分区限制在当前大小。</translation>
+    </message>
+    <message>
+        <source>The oldest records beyond that size from then on, on all replicas, even unread ones.</source>
+        <translation>此后所有副本上超出该大小的最旧消息，包括尚未读取的。</translation>
+    </message>
+    <message>
+        <source>Mount this host&apos;s own volume. If that is gone, mount an empty one, and keep the present one elsewhere. The next check then has the steps for a replaced disk.</source>
+        <translation>挂载这台主机自己的卷。如果它已不存在，请挂载一个空卷，并把现有的卷另行保存。下一次检查会给出更换磁盘的步骤。</translation>
+    </message>
+    <message>
+        <source>Mount the volume of broker {configured}. If these are its own files, set {settings} instead.</source>
+        <translation>挂载 broker {configured} 的卷。如果这些就是它自己的文件，请改为设置 {settings}。</translation>
+    </message>
+    <message>
+        <source>meta.properties has node ID {here}, and so has that of {other}.</source>
+        <translation>meta.properties 中的节点 ID 是 {here}，与 {other} 的相同。</translation>
+    </message>
+    <message>
+        <source>The broker on {host} cannot start, because it has the files of broker {here}.</source>
+        <translation>{host} 上的 broker 无法启动，因为它的文件属于 broker {here}。</translation>
+    </message>
+    <message>
+        <source>The volume, or a snapshot of it, was attached to the wrong host.</source>
+        <translation>该卷或它的快照被挂载到了错误的主机上。</translation>
+    </message>
+    <message>
+        <source>Do not start a broker on these files. The node ID {here} is another broker&apos;s, so the settings must keep their own ID, or get it back.</source>
+        <translation>不要用这些文件启动 broker。节点 ID {here} 属于另一个 broker，因此配置必须保留或恢复自己的 ID。</translation>
+    </message>
+    <message>
+        <source>The tombstone at offset {offset} of {dir} is {time} old, although delete.retention.ms is {limit}. Before Kafka 3.1, the cleaner takes the age from the segment, and merges newer records into that as long as they fit.</source>
+        <translation>{dir} 中偏移量 {offset} 处的墓碑消息已存在 {time}，而 delete.retention.ms 是 {limit}。在 Kafka 3.1 之前，清理线程按日志段判断它的存在时间，而且只要容纳得下，就会把更新的消息并入该日志段。</translation>
+    </message>
+    <message>
+        <source>Lower segment.bytes to below {bytes}, the size of that segment, and keep producing records. It must stay above the largest batch of the producers.</source>
+        <translation>把 segment.bytes 调到该日志段的大小（{bytes}）以下，并继续生产消息。它必须仍大于生产者最大的批次。</translation>
+    </message>
+    <message>
+        <source>Set {required} on each topic in this command. First confirm which application uses it, since only its name or its records suggest that.</source>
+        <translation>为此命令中的每个主题设置 {required}。请先确认是哪个应用在使用它，因为这只是根据其名称或消息推断的。</translation>
+    </message>
+    <message>
+        <source>Retention keeps deleting older state. Before you restore what the application is missing, set {required} on the topic. A running process may hold the only copy, so export its state before a restart.</source>
+        <translation>保留策略会继续删除较旧的状态。在恢复应用缺失的内容之前，请先为主题设置 {required}。运行中的进程可能持有唯一的一份，因此重启之前请先导出其状态。</translation>
+    </message>
+    <message>
+        <source>That is what a compacted topic is for. A topic whose consumers need every record would have cleanup.policy=delete.</source>
+        <translation>这正是压实主题的用途。如果消费者需要每一条消息，主题应当使用 cleanup.policy=delete。</translation>
+    </message>
+    <message>
+        <source>The source matches this replica: its segments fit the time indexes that are still here.</source>
+        <translation>来源与此副本相符：它的日志段与留在这里的时间索引一致。</translation>
+    </message>
+    <message>
+        <source>Copy the new results of all hosts to %1, and merge them there.</source>
+        <translation>把所有主机的新结果复制到 %1，并在那里合并。</translation>
+    </message>
+    <message>
+        <source>If the .log files were moved away, their folder is that copy. Do not move them back by hand.</source>
+        <translation>如果 .log 文件是被移走的，它们所在的目录就是这份拷贝。不要手工移回。</translation>
+    </message>
+    <message>
+        <source>The repair must have allowed the start, or said &quot;own files will load&quot;.</source>
+        <translation>前提是修复命令允许启动，或显示“自己的文件可以加载”（own files will load）。</translation>
+    </message>
+    <message>
+        <source>Enlarge the volume of %1. It was full, and the missing segments need their room.</source>
+        <translation>扩容 %1 所在的卷。它曾被写满，而缺失的日志段需要空间。</translation>
+    </message>
+    <message>
+        <source>To free about %1, delete the records of %2 up to the future timestamps while the broker runs.</source>
+        <translation>要释放约 %1，请在 broker 运行时删除 %2 中直到未来时间戳为止的消息。</translation>
+    </message>
+    <message>
+        <source>Up to %1 records that may not have expired, on all replicas.</source>
+        <translation>所有副本上最多 %1 条可能尚未过期的消息。</translation>
+    </message>
+    <message>
+        <source>Check all files in full, and follow the steps of that check.</source>
+        <translation>完整检查所有文件，并按那次检查的步骤操作。</translation>
     </message>
 </context>
 <context>

@@ -161,7 +161,8 @@ std::string flawOf(const Json& steps)
         }
         // The preview refuses a start for as long as a hold stands.
         const std::string command = textOf(step, "command");
-        const bool isGate = command.starts_with("seglens preview") || command.starts_with("seglens report --from");
+        const bool isGate =
+            command.find("seglens preview") != std::string::npos || command.starts_with("seglens report --from");
         held = kind == "hold" || (held && !isGate);
         started = starts || (started && kind != "stop");
     }
@@ -385,12 +386,13 @@ private:
             command = std::regex_replace(command, std::regex("LOG_DIR"), shellLineOf(logDirs));
         }
 
-        static const std::regex savesLeaders(R"(kafka-topics\S* .* --describe .*?(\S*topics\.txt).*)");
-        if (std::smatch match; std::regex_match(command, match, savesLeaders)) {
-            const fs::path file = fs::absolute(match[1].str());
-            fs::create_directories(file.parent_path());
-            std::ofstream(file) << describe(currentMetadata());
-        } else if (command.starts_with("seglens preview")) {
+        static const std::regex pipesLeaders(R"(kafka-topics\S* .* --describe \| (seglens .*?) -( .*)?)");
+        if (std::smatch match; std::regex_match(command, match, pipesLeaders)) {
+            std::ofstream("leaders.txt") << describe(currentMetadata());
+            command = match[1].str() + " leaders.txt" + match[2].str();
+        }
+
+        if (command.starts_with("seglens preview")) {
             passGate(argumentsOf(command));
         } else if (command.starts_with("seglens report --from") && !command.ends_with(" *.jsonl")) {
             if (commandsOf(command).front().back() != "*.start.jsonl" || resultsForStart_.empty()) {
@@ -405,13 +407,16 @@ private:
         }
     }
 
-    /// Notes the brokers, if the command allows all of them to start.
     void passGate(Words arguments)
     {
         show(arguments);
         arguments.emplace_back("--json");
-        const Json permission = Json::parse(run(arguments)).at("startPermission");
+        noteGate(Json::parse(run(arguments)).at("startPermission"));
+    }
 
+    /// Notes the brokers, if all of them are allowed to start.
+    void noteGate(const Json& permission)
+    {
         PassedGate gate{{}, runningBrokers(), filesOfCase()};
         for (const Json& broker : permission.value("brokers", Json::array())) {
             if (broker["state"] != "safe") {
@@ -836,7 +841,11 @@ private:
             show(words);
             words.back() = "--yes";
             words.emplace_back("--json");
-            noteChange(Json::parse(run(words)), saysLoss);
+            const Json change = Json::parse(run(words));
+            noteChange(change, saysLoss);
+            if (change.contains("startPermission")) {
+                noteGate(change["startPermission"]);
+            }
         } else {
             run({words.begin() + 1, words.end()});
         }

@@ -269,8 +269,11 @@ void AnswerPane::showProblem()
         explained.front().picture = newPicture(*problem);
         setHelpTopic(problemList_, explained.front().helpTopic);
     } else if (leadingNote_ != nullptr) {
-        explained = {incidentSection(*answer_, *leadingNote_, {.listsFindings = listsFindings_}),
-                     stepSection(*answer_, core::stepsToOffer(*answer_->assessment, *leadingNote_))};
+        explained = {incidentSection(*answer_, *leadingNote_, {.listsFindings = listsFindings_})};
+        // Below an all-clear, only a note on something that is amiss gets steps.
+        if (core::interestOfNote(*leadingNote_, *answer_->assessment) < core::NoteInterest::Retention) {
+            explained.push_back(stepSection(*answer_, core::stepsToOffer(*answer_->assessment, *leadingNote_)));
+        }
     }
 
     // The bars of a full disk belong to its problem, so the steps follow them. Otherwise they belong to the treemap.

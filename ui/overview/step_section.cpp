@@ -37,7 +37,6 @@ public:
             return {};
         }
         section_.title = localized(steps.title);
-        setUp_ = localized(steps.setUp);
         for (const core::AnswerStep& step : steps.list) {
             repairs_ += std::ranges::count_if(step.sources, [](const core::Step& each) { return bool(each.repair); });
         }
@@ -82,13 +81,11 @@ private:
 
     void addCommands(const core::AnswerStep& step)
     {
-        if (step.hasCommand()) {
-            addBelowStep(std::exchange(setUp_, {}), SectionLine::Style::SmallPrint);
-        }
         for (const core::StepRun& run : step.runs) {
             addBelowStep(localized(run.label), SectionLine::Style::Plain);
             addBelowStep(QString::fromStdString(run.command), SectionLine::Style::Command);
         }
+        addBelowStep(localized(step.setUp), SectionLine::Style::SmallPrint);
         addBelowStep(step.replays.empty() ? QString() : localized(core::replayLabel()), SectionLine::Style::SmallPrint);
         for (const std::string& replay : step.replays) {
             addBelowStep(QString::fromStdString(replay), SectionLine::Style::Command);
@@ -209,7 +206,6 @@ private:
 
     const CaseAnswer& answer_;
     Section section_{.name = "overview.steps"};
-    QString setUp_; // what the commands need; it stands above the first
     std::ptrdiff_t repairs_ = 0;
 };
 

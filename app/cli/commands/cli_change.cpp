@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "app/cli/commands/cli_plan_text.h"
+#include "app/cli/session/cli_start_options.h"
 #include "core/base/escape.h"
 #include "core/base/shell_word.h"
 #include "core/change/executor.h"
@@ -13,6 +14,8 @@
 #include "core/change/planned_content.h"
 #include "core/change/preflight.h"
 #include "core/change/write_copy.h"
+#include "core/diagnosis/check_case/preview_assessment.h"
+#include "core/diagnosis/check_case/preview_startup.h"
 #include "core/diagnosis/permission/permission_words.h"
 #include "core/io/copy_tree.h"
 #include "core/io/path.h"
@@ -572,6 +575,34 @@ void PlanRun::listenTo(core::RepairEvents& events, const core::RepairRequest& re
     // With --output, the broker's own files stay as they are.
     if (outputDir_.empty()) {
         core::listenForPermission(permission_, events, request, session_.context());
+        isOfPart_ = core::repairsOnlyPart(request);
+    }
+}
+
+/// The plans have seen only a part of the files, so the rest is read now, as far as a preview would.
+void PlanRun::previewWholeLogDirs()
+{
+    const Arguments& arguments = session_.arguments();
+    const bool hasWholeLogDirs = path_.opened.what == core::Opened::What::LogDir && !arguments.asPeers &&
+                                 std::ranges::count(arguments.paths, "-") == 0;
+    if (!isOfPart_ || !hasWholeLogDirs || arguments.dryRun || permission_.state() != core::StartState::Unknown) {
+        return;
+    }
+
+    const std::optional<core::Case> repaired = openCase(session_);
+    if (!repaired) {
+        return;
+    }
+    const core::Case subject = repaired->asCrashed();
+    const core::RunContext quiet = session_.context().withoutProgress();
+    const core::Result<core::StartupPreview> startup =
+        core::previewStartup(subject, {.today = core::TimestampMs{session_.streams().todayMs}}, quiet);
+    if (!startup) {
+        return;
+    }
+    core::StartPermission permission = core::assessForPreview(subject, startup.value().replicas, quiet).startPermission;
+    if (!quiet.stopRequested()) {
+        permission_ = std::move(permission);
     }
 }
 
@@ -581,6 +612,7 @@ void PlanRun::tellPermission()
     if (permission_.brokers.empty()) {
         return;
     }
+    previewWholeLogDirs();
     document_.member("startPermission", [&](core::JsonWriter& json) { core::writeStartPermission(json, permission_); });
     const std::vector<core::Text> worstFirst = core::permissionSentences(permission_);
     for (auto each = worstFirst.rbegin(); each != worstFirst.rend(); ++each) {

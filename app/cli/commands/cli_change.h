@@ -99,6 +99,7 @@ private:
     void executeAll();
     void writeCopy();
     void recordLossInCopy();
+    void previewWholeLogDirs();
     void tellPermission();
 
     Session& session_;
@@ -110,6 +111,7 @@ private:
     std::vector<core::Error> unread_;
     std::optional<core::Error> refusal_; // by the first precondition that has failed
     core::StartPermission permission_; // after the plans
+    bool isOfPart_ = false;            // so that this permission is open
     bool foundNoProblem_ = false; // in the check before the plans
     bool onlyWalks_ = false;      // so that check cannot find a batch that does not decode
     bool hasAdvised_ = false;     // the text above the files says what stays wrong, and what helps

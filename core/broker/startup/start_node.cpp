@@ -163,7 +163,8 @@ bool isZooKeeperDir(const StartIdentity& identity, const ClusterState* cluster)
            cluster == nullptr;
 }
 
-/// The IDs in a list of ID@HOST:PORT, ascending. Empty if there is none, or if one is a template's placeholder.
+} // namespace
+
 std::vector<std::int64_t> configuredVoterIds(const Settings& settings)
 {
     const auto voters = settings.given.find("controller.quorum.voters");
@@ -183,8 +184,6 @@ std::vector<std::int64_t> configuredVoterIds(const Settings& settings)
     }
     return {ids.begin(), ids.end()};
 }
-
-} // namespace
 
 Text gapReason(Offset gap)
 {

@@ -84,4 +84,7 @@ Text downgradeNote(const ClusterState* cluster);
 /// The failure of a node that cannot run with its KRaft files or with this Kafka version.
 StartFailure unfitNodeFailure(Text reason);
 
+/// The IDs in controller.quorum.voters, ascending. Empty if there is none, or if one is a template's placeholder.
+std::vector<std::int64_t> configuredVoterIds(const Settings& settings);
+
 } // namespace core

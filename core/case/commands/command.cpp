@@ -169,6 +169,7 @@ bool Command::leavesOpen(std::string_view placeholder) const
     };
     const bool namesUser = place.kind == CommandPlace::Kind::Host && user == User::Broker;
     return (namesUser && place.user == placeholder) || std::ranges::any_of(words, isIt) ||
+           (input != nullptr && input->leavesOpen(placeholder)) ||
            std::ranges::any_of(then, [placeholder](const Command& next) { return next.leavesOpen(placeholder); });
 }
 

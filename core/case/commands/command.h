@@ -12,6 +12,7 @@
 // is always Seglens's own text. Whatever comes from the user's files must be an argument, and is never interpreted.
 
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -104,6 +105,7 @@ struct Command {
     User user = User::Broker;
     CommandWords words = {};        // for Seglens and the collector, those after the verb; otherwise all
     std::string outputFile = {};    // gets the standard output, and is opened by whoever types the command
+    std::shared_ptr<const Command> input = {}; // its output is piped in; it has a user and a place of its own
     std::vector<Command> then = {}; // the rest of a chain, which runs as this command's user and in its place
     bool beginsAction = false;
     bool namesOutputAfterHost = false; // the shell puts its host's name before `outputFile`

@@ -1,6 +1,7 @@
 #include "core/case/commands/kafka_commands.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "core/base/escape.h"
 
@@ -43,9 +44,18 @@ Command resetGroupCommand(const std::string& group, std::string_view type, const
 
 Command deleteRecordsCommand(const std::string& topic, std::int32_t partition, Offset below)
 {
-    const std::string json =
-        fmt::format(R"({{"version":1,"partitions":[{{"topic":"{}","partition":{},"offset":{}}}]}})", escapeName(topic),
-                    partition, below.value);
+    return deleteRecordsCommand({{topic, partition, below}});
+}
+
+Command deleteRecordsCommand(const std::vector<NewLogStart>& starts)
+{
+    std::vector<std::string> entries;
+    entries.reserve(starts.size());
+    for (const NewLogStart& start : starts) {
+        entries.push_back(fmt::format(R"({{"topic":"{}","partition":{},"offset":{}}})", escapeName(start.topic),
+                                      start.partition, start.offset.value));
+    }
+    const std::string json = fmt::format(R"({{"version":1,"partitions":[{}]}})", fmt::join(entries, ","));
     return Command("echo %1 > delete-records.json && kafka-delete-records.sh --bootstrap-server HOST:PORT "
                    "--offset-json-file delete-records.json",
                    {word::value(json)});

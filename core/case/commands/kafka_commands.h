@@ -16,6 +16,15 @@ Command alterTopicCommand(const std::string& topic, const std::string& settings)
 Command resetGroupCommand(const std::string& group, std::string_view type, const std::string& topic,
                           std::int32_t partition, const std::string& target);
 Command deleteRecordsCommand(const std::string& topic, std::int32_t partition, Offset below);
+
+struct NewLogStart {
+    std::string topic;
+    std::int32_t partition = 0;
+    Offset offset = {};
+};
+/// The same for several partitions, in one request.
+Command deleteRecordsCommand(const std::vector<NewLogStart>& starts);
+
 Command abortByOffsetCommand(const std::string& topic, std::int32_t partition, Offset first);
 /// For brokers that cannot describe their producers.
 Command abortByProducerCommand(const std::string& topic, std::int32_t partition, std::int64_t producerId,

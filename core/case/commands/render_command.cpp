@@ -133,6 +133,9 @@ std::string render(const Command& command)
     if (readsCollectorFromInput(command, command.place)) {
         line += " < seglens-collect";
     }
+    if (command.input != nullptr) {
+        line = render(*command.input) + " | " + line;
+    }
     const char* const redirection = command.namesOutputAfterHost ? " > \"$(uname -n)\"" : " > ";
     return command.outputFile.empty() ? line : line + redirection + shellPath(command.outputFile);
 }

@@ -238,8 +238,8 @@ CORE_TABLE LogMessage kDirectoryMessages[] = {
      .title = TR("The configured broker ID differs from the one in the log directory"),
      .meaning = TR("The ID in the configuration was changed, or another broker's volume is mounted. Replicas are "
                    "assigned to the stored ID."),
-     .fix = TR("Set broker.id or node.id to the stored ID, or mount this broker's own volume. Do not delete "
-               "meta.properties: under a new ID the broker does not serve these partitions."),
+     .fix = TR("Mount this broker's own volume. If no other broker has the stored ID, set broker.id or node.id to it "
+               "instead. Do not delete meta.properties: under a new ID the broker does not serve these partitions."),
      .impact = Impact::Problem},
 
     {.id = "identity-mismatch",

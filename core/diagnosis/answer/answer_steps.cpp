@@ -34,7 +34,7 @@ public:
     AnswerSteps word() const
     {
         const StepListing listing = listingOf(steps_);
-        AnswerSteps worded{titleOf(listing), setUpOf(listing)};
+        AnswerSteps worded{titleOf(listing), onlyCopyNote()};
         for (const ListedStep& listed : listing.steps) {
             worded.list.push_back(stepOf(listed));
         }
@@ -53,18 +53,17 @@ private:
     }
 
     /// The window says above its steps that the files are only a copy.
-    Text setUpOf(const StepListing& listing) const
+    Text onlyCopyNote() const
     {
         const Text& onlyCopy = assessment_.onlyCopyNote;
         if (isFor(AnswerReader::Report)) {
-            return followedBy(onlyCopy, listing.setUp);
+            return onlyCopy;
         }
         const bool hasCommand = !std::ranges::all_of(steps_, [](const Step& step) { return step.command.empty(); });
         if (isFor(AnswerReader::Window) || onlyCopy.empty() || !hasCommand) {
-            return listing.setUp;
+            return {};
         }
-        const Text onHost = sentence(TR("For the commands on the broker's host, run seglens report."));
-        return followedBy(followedBy(onlyCopy, onHost), listing.setUp);
+        return followedBy(onlyCopy, sentence(TR("For the commands on the broker's host, run seglens report.")));
     }
 
     /// A shared step, such as a stop or a check, belongs to the whole procedure and to no partition.
@@ -97,10 +96,14 @@ private:
                           .loses = step.loses.empty() ? Text() : lossSentence(step.loses),
                           .outcome = outcomeOf(step),
                           .replays = listed.replays(),
+                          .setUp = listed.setUp,
                           .does = whatStepDoes(step),
-                          .sources = listed.places};
+                          .sources = listed.parts()};
         for (const Step& place : listed.places) {
             worded.runs.push_back({listed.labelOf(place), place.command});
+        }
+        for (const Step& sequel : listed.sequels) {
+            worded.runs.push_back({followedBy(sequel.text, sequel.note), sequel.command});
         }
 
         // Above the step's own command, the one that accepts a loss would be taken for it.

@@ -13,7 +13,7 @@ namespace core {
 enum class StepDoes : std::uint8_t { ByHand, Plan, Check, Preview, ShowGroups };
 
 struct StepRun {
-    Text label = {}; // "kafka-2:", if the step is done on several hosts
+    Text label = {}; // "kafka-2:" if the step is done on several hosts, or the words of a further command
     std::string command = {};
 };
 
@@ -31,6 +31,7 @@ struct AnswerStep {
     std::vector<std::string> replays = {};
 
     // Below the commands.
+    Text setUp = {};           // what their placeholders stand for
     Text noteWithCommand = {}; // must not be wrapped, since half of that command would run too
     Text hint = {};
     Text warning = {};
@@ -45,7 +46,7 @@ struct AnswerStep {
 
 struct AnswerSteps {
     Text title = {};
-    Text setUp = {}; // what the reader must know before the first command
+    Text onlyCopyNote = {}; // that the commands change only a copy
     std::vector<AnswerStep> list = {};
 };
 

@@ -32,9 +32,10 @@ bool isDoneByPlan(const AnswerStep& listed)
     return repairsInPlace || step.takesCopy || precedesItsLoss;
 }
 
+/// The window checks the files by itself after a plan.
 bool onlyChecksAgain(const Step& step)
 {
-    return step.text == sentence(TR("Check again.")) && step.note.empty();
+    return step.role == StepRole::PlainCheck && step.caveats.empty() && !step.needsCluster;
 }
 
 Text distinctSentences(const std::vector<Text>& sentences)

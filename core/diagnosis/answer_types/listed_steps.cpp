@@ -10,18 +10,19 @@ namespace core {
 
 namespace {
 
-Text setUpOfSteps(std::span<const Step> steps)
+/// Says each note once, with the first command that needs it.
+void addSetUp(std::vector<ListedStep>& steps)
 {
-    std::vector<Text> notes;
-    Text all;
-    for (const Step& step : steps) {
-        for (const Text& note : step.setUp) {
-            if (std::ranges::count(notes, note) == 0) {
-                all = followedBy(all, notes.emplace_back(note));
+    std::vector<Text> said;
+    for (ListedStep& listed : steps) {
+        for (const Step& part : listed.parts()) {
+            for (const Text& note : part.setUp) {
+                if (std::ranges::count(said, note) == 0) {
+                    listed.setUp = followedBy(listed.setUp, said.emplace_back(note));
+                }
             }
         }
     }
-    return all;
 }
 
 /// Takes out the step that keeps brokers stopped, and returns its words for the heading. With a second stop or an
@@ -82,11 +83,23 @@ bool isSameStepElsewhere(const Step& first, const Step& next)
            first.host.empty() == next.host.empty();
 }
 
+bool isSequelOf(const Step& first, const Step& next)
+{
+    const bool areFetchesOfOneHost =
+        first.kind == StepSpec::Fetch && next.kind == StepSpec::Fetch && !first.host.empty() && first.host == next.host;
+    return areFetchesOfOneHost || (next.mergesResults && first.kind == StepSpec::Check);
+}
+
 std::vector<ListedStep> joinedAcrossPlaces(std::vector<Step> steps)
 {
     std::vector<ListedStep> listed;
     for (Step& step : steps) {
-        if (listed.empty() || !isSameStepElsewhere(listed.back().places.back(), step)) {
+        if (!listed.empty() && isSequelOf(listed.back().places.back(), step)) {
+            listed.back().sequels.push_back(std::move(step));
+            continue;
+        }
+        if (listed.empty() || !listed.back().sequels.empty() ||
+            !isSameStepElsewhere(listed.back().places.back(), step)) {
             listed.emplace_back();
         } else {
             listed.back().places.front().text = step.text;
@@ -141,6 +154,13 @@ Text ListedStep::labelOf(const Step& place) const
     return hasOneHost ? Text() : sentence(TR("%1:"), {arg::path(place.host)});
 }
 
+std::vector<Step> ListedStep::parts() const
+{
+    std::vector<Step> all = places;
+    all.insert(all.end(), sequels.begin(), sequels.end());
+    return all;
+}
+
 std::vector<std::string> ListedStep::replays() const
 {
     std::vector<std::string> all;
@@ -163,17 +183,13 @@ Text StepListing::titled(const Text& beginning) const
 
 StepListing listingOf(std::span<const Step> steps)
 {
-    StepListing listing{.setUp = setUpOfSteps(steps)};
+    StepListing listing;
     std::vector<Step> shown(steps.begin(), steps.end());
     listing.condition = takeCondition(shown);
     bringAlternativesTogether(shown);
-    for (Step& step : shown) {
-        if (const std::shared_ptr<const Step> shorter = step.withoutCheck) {
-            step = *shorter;
-        }
-    }
     listing.steps = joinedAcrossPlaces(std::move(shown));
     numberSteps(listing.steps);
+    addSetUp(listing.steps);
 
     const auto isOnFirstHost = [&](const Step& step) { return step.host == listing.steps.front().step().host; };
     const auto staysOnFirstHost = [&](const ListedStep& each) {

@@ -32,6 +32,7 @@ struct Action {
     bool changesLogDir = false; // it has the user format a log directory, or move or edit its contents
     bool fromServerLog = false; // it is the advice for a logged message, which knows nothing of the rest of the case
     bool quotesFix = false;     // its advice is the sentence on how to fix its finding
+    bool mergesResults = false; // those that the step before it writes
     bool leads = false;         // a Hold that opens its finding's steps, and so opens the whole procedure
 
     std::shared_ptr<const RepairRequest> repair = {}; // what its `seglens repair` asks for; null for other steps
@@ -80,14 +81,11 @@ struct Step : Action {
 
     Text text;               // one instruction
     Text note;               // the caveats that would make it too long; shown below it
-    std::vector<Text> setUp; // what its command needs; a list says each once, above its steps (listed_steps.h)
+    std::vector<Text> setUp; // what its command needs; a list says each once, below the first such command
     /// Of an export: the commands that produce its records again.
     std::vector<std::string> replays;
 
-    // For people, who get a shorter list than JSON has.
-    Text inHeading; // of a step that only keeps brokers stopped: "broker 1 is stopped"
-    /// Of a check and start: the start alone, if the repair before it ends with the permission.
-    std::shared_ptr<const Step> withoutCheck;
+    Text inHeading; // of a step that only keeps brokers stopped, for the list's title: "broker 1 is stopped"
 };
 
 /// Stands above Step::replays.

@@ -8,6 +8,7 @@ namespace core {
 enum class StepRole : std::uint8_t {
     None,
     Preview,          // `seglens preview`, as the gate of the start after it
+    PlainCheck,       // repeats the check of the case, and does nothing else
     PlainStart,       // a start without further advice, whose words follow from its proof
     ConditionOfStart, // other brokers must lead before the start after it
     OwnDecision,      // says what a start costs that is not safe, and leaves it to the user

@@ -8,14 +8,18 @@
 #include "core/diagnosis/brokers/host_check.h"
 
 #include <algorithm>
+#include <array>
 
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
+#include "core/broker/startup/start_node.h"
 #include "core/case/broker_disks.h"
 #include "core/case/case_evidence.h"
+#include "core/case/sent_files/collector_manifest.h"
 #include "core/diagnosis/catalogue/check_row.h"
 #include "core/diagnosis/catalogue/describe_steps.h"
 #include "core/diagnosis/catalogue/finding_draft.h"
+#include "core/diagnosis/catalogue/named_facts.h"
 #include "core/diagnosis/catalogue/node_id_settings.h"
 #include "core/diagnosis/dirs/root_check.h"
 #include "core/diagnosis/replicas/empty_log_dir.h"
@@ -39,7 +43,7 @@ void checkOwnersOfLogDirs(const Case& subject, std::vector<Finding>& found)
         finding.variant("configured").fact("here", std::to_string(*broker.nodeId)).fact("configured", *configured);
         finding.phrase("settings", nodeIdSettings(*broker.nodeId, broker.kraft));
         finding.logDir = static_cast<std::uint32_t>(i);
-        found.push_back(std::move(finding).finish());
+        noteOwnerOfStoredId(found.emplace_back(std::move(finding).finish()), subject);
     }
 }
 
@@ -112,6 +116,35 @@ std::vector<Finding> checkHosts(const Case& subject, std::span<const Finding> of
     checkOwnersOfLogDirs(subject, found);
     checkEmptyHosts(subject, ofFiles, found);
     return found;
+}
+
+void noteOwnerOfStoredId(Finding& finding, const Case& subject)
+{
+    const std::optional<std::int32_t> configured = configuredNodeOf(finding);
+    const Broker& broker = subject.brokerOf(finding.logDir);
+    if (!configured || !broker.nodeId) {
+        return;
+    }
+
+    // One list must have both IDs. After a mere change of the ID, the files know the old one and the settings the new.
+    const auto knowsBothIds = [&](const Broker& node) {
+        const std::vector<std::int64_t> voters = configuredVoterIds(node.settings);
+        const auto isVoter = [&voters](std::int32_t id) { return std::ranges::count(voters, id) > 0; };
+        const auto isInMetadata = [cluster = node.cluster.get()](std::int32_t id) {
+            return cluster != nullptr && (cluster->quorum.brokers.contains(id) || cluster->quorum.voters.contains(id));
+        };
+        const std::array both{*broker.nodeId, *configured};
+        return node.clusterId == broker.clusterId &&
+               (std::ranges::all_of(both, isVoter) || std::ranges::all_of(both, isInMetadata));
+    };
+    // An earlier archive of the same host can have the settings from before their change.
+    const auto ownsStoredId = [&broker](const Broker& other) {
+        return other.nodeId == broker.nodeId && other.manifest != nullptr && broker.manifest != nullptr &&
+               other.manifest->host != broker.manifest->host;
+    };
+    if (std::ranges::any_of(subject.brokers(), knowsBothIds) || std::ranges::any_of(subject.brokers(), ownsStoredId)) {
+        finding = std::move(FindingDraft(std::move(finding)).variant("of-other-node")).finish();
+    }
 }
 
 } // namespace core

@@ -12,4 +12,8 @@ namespace core {
 /// a host whose log dirs are all empty.
 std::vector<Finding> checkHosts(const Case& subject, std::span<const Finding> ofFiles);
 
+/// If a log dir has another node ID than the configured one, and both IDs are in use, then it is another broker's
+/// volume, and the setting must stay.
+void noteOwnerOfStoredId(Finding& finding, const Case& subject);
+
 } // namespace core

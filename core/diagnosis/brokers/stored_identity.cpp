@@ -88,8 +88,8 @@ Text fixWithStoredNodeId(std::string_view line, const Broker* broker)
     // The files show whether the node uses KRaft, provided that they are those of the node in the line.
     const bool knowsMode = broker != nullptr && broker->nodeId == node;
     const bool kraft = knowsMode ? broker->kraft : hasNewWords && *node <= kHighestConfigurableBrokerId;
-    return sentence(TR("Set %1, or mount this broker's own volume. Do not delete meta.properties: under "
-                       "a new ID the broker does not serve these partitions."),
+    return sentence(TR("Mount this broker's own volume. If no other broker has the stored ID, set %1 instead. Do not "
+                       "delete meta.properties: under a new ID the broker does not serve these partitions."),
                     {nodeIdSettings(*node, kraft)});
 }
 

@@ -192,7 +192,6 @@ struct CheckRow {
     int lesson = 0;                     // that teaches it; 0: the table's
     const char* resetsLineOf = nullptr; // the checkpoint file in which its repair resets the partition's line
     std::initializer_list<FactSpec> facts = {};
-    StepSpec verify = {}; // the last step, where another check of the files would not show that the fix worked
     FindingText text = {};
     std::initializer_list<FindingText> variants = {};
 };

@@ -13,9 +13,6 @@ constexpr FactSpec kClusterPartitions = {"partitions", FactKind::Count, TR("Part
 constexpr FactSpec kClusterNeeded = {"needed", FactKind::Name};
 constexpr FactSpec kClusterSource = {"source", FactKind::Words};
 constexpr FactSpec kClusterRate = {"rate", FactKind::Size};
-constexpr StepSpec kClusterVerify = {TR("Verify that every partition has a leader and a full ISR."),
-                                     "kafka-topics.sh --bootstrap-server HOST:PORT --describe --topic {topic}"};
-
 CORE_TABLE CheckRow kClusterRows[] = {
     {.info = {"described-unavailable", Depth::Glance, TR("Partition without a leader or enough replicas"),
               TR("The cluster metadata or kafka-topics --describe shows a partition that has no leader, or fewer "
@@ -29,7 +26,6 @@ CORE_TABLE CheckRow kClusterRows[] = {
                {"minIsr", FactKind::Number},
                kClusterSource,
                {"topic", FactKind::Name, TR("Topic")}},
-     .verify = kClusterVerify,
      .text =
          {.message =
               {TR_N("{source} shows no leader for {partition}, which has the replicas [{replicas}] and "

@@ -54,8 +54,8 @@ constexpr const char* kLoggedWithTitle = TR("{problem}. {proof}");
 /// A repair of the files could fix the logged error, but the broker's files are intact.
 constexpr FindingText kNoLongerShown{
     .variant = "not-in-files",
-    .confirm = startingBroker({TR("If you have repaired the files since this was logged, start the broker and check "
-                                  "again with its new server log. The next steps are for an error that returns.")})};
+    .confirm = startingBroker({TR("The files no longer show this error. Start the broker, and check again with its "
+                                  "new server log. The next steps are for an error that returns.")})};
 constexpr StepSpec kStartAndCheckStep =
     startingBroker({TR("Start the broker, and check again with its new server log."), "seglens check {inputs}", "",
                     StepSpec::Recheck});
@@ -104,52 +104,50 @@ CORE_TABLE CheckRow kEvidenceRows[] = {
               kEvidenceSection},
      .traits = Trait::Logged,
      .facts = kLoggedFacts,
-     .verify = {TR("Verify that the error is not logged again.")},
      .text = {.message = {kLoggedProof},
               .cause = kLoggedMeaning,
               .effect = BrokerEffect::LeavesIt,
               .fix = {RepairVerb::None, false, kLoggedFix},
               .traits = Trait::Topic,
               .consequence = {TR("{problem}.")}},
-     .variants = {kNoLongerShown,
-                  // No variant fits the message's impact, and the log is one of several or is a container's.
-                  {.variant = "of-broker", .consequence = {TR("{problem}. {broker} logged this.")}},
-                  // From here to "compaction", the Impact of the logged message selects the variant.
-                  {.variant = "loss", .consequence = {TR("Records of {where} may be lost. {problem}.")}},
-                  {.variant = "loss-of-logs",
-                   .consequence = {TR(
-                       "Records of {where} may be lost, about {lostOffsets} by the server log. {problem}.")}},
-                  {.variant = "truncated",
-                   .fix = {.how = TR("Tell the owners of the topic which records are lost.")},
-                   .consequence = {TR("{broker} truncated offsets {firstTruncated} to {lastTruncated} of {where} to "
-                                      "follow a leader that lacked them.")}},
-                  {.variant = "unavailable", .consequence = {TR("Clients cannot use {where}. {problem}.")}},
-                  {.variant = "writes", .consequence = {TR("Writes to {where} are rejected. {problem}.")}},
-                  // Impact::Writes in __consumer_offsets.
-                  {.variant = "group-writes",
-                   .consequence = {TR("Consumer groups cannot join or commit, because writes to {where} "
-                                      "are rejected. {problem}.")}},
-                  {.variant = "reads", .consequence = {TR("Reads from {where} fail. {problem}.")}},
-                  {.variant = "replication", .consequence = {TR("Replication of {where} is impaired. {problem}.")}},
-                  {.variant = "compaction",
-                   .consequence = {TR("Log compaction has stopped, so the disk will fill up. {problem}.")}},
-                  // A note beside the files, for a current message that is neither routine nor transient.
-                  {.variant = "symptom", .traits = Trait::Symptom},
-                  // The message is from the past, or the files show that it is out of date.
-                  {.variant = "past",
-                   .message = {TR("Earlier in the server log: {problem}. {proof}")},
-                   .consequence = {TR("Earlier in the server log: {problem}.")}},
-                  {.variant = "unended-read",
-                   .message = {TR("The files show no fault, but the broker failed to read them in its last run, "
-                                  "and nothing shows that this has ended. {proof}")},
-                   .fix = {.how = TR("Look for disk errors with dmesg. After the broker's next startup, check "
-                                     "again with its new server log.")},
-                   .traits = Trait::Unsettled},
-                  // A note beside the files, for a message that points to no finding, or a past one that names no
-                  // cause.
-                  {.variant = "routine", .traits = Trait::Routine},
-                  // Any message that is only a note. "symptom", "past" or "routine" can follow.
-                  {.variant = "note", .message = {kLoggedWithTitle}}}},
+     .variants =
+         {// No variant fits the message's impact, and the log is one of several or is a container's.
+          {.variant = "of-broker", .consequence = {TR("{problem}. {broker} logged this.")}},
+          // From here to "compaction", the Impact of the logged message selects the variant.
+          {.variant = "loss", .consequence = {TR("Records of {where} may be lost. {problem}.")}},
+          {.variant = "loss-of-logs",
+           .consequence = {TR("Records of {where} may be lost, about {lostOffsets} by the server log. {problem}.")}},
+          {.variant = "truncated",
+           .fix = {.how = TR("Tell the owners of the topic which records are lost.")},
+           .consequence = {TR("{broker} truncated offsets {firstTruncated} to {lastTruncated} of {where} to "
+                              "follow a leader that lacked them.")}},
+          {.variant = "unavailable", .consequence = {TR("Clients cannot use {where}. {problem}.")}},
+          {.variant = "writes", .consequence = {TR("Writes to {where} are rejected. {problem}.")}},
+          // Impact::Writes in __consumer_offsets.
+          {.variant = "group-writes",
+           .consequence = {TR("Consumer groups cannot join or commit, because writes to {where} "
+                              "are rejected. {problem}.")}},
+          {.variant = "reads", .consequence = {TR("Reads from {where} fail. {problem}.")}},
+          {.variant = "replication", .consequence = {TR("Replication of {where} is impaired. {problem}.")}},
+          {.variant = "compaction",
+           .consequence = {TR("Log compaction has stopped, so the disk will fill up. {problem}.")}},
+          // A note beside the files, for a current message that is neither routine nor transient.
+          {.variant = "symptom", .traits = Trait::Symptom},
+          // The message is from the past, or the files show that it is out of date.
+          {.variant = "past",
+           .message = {TR("Earlier in the server log: {problem}. {proof}")},
+           .consequence = {TR("Earlier in the server log: {problem}.")}},
+          {.variant = "unended-read",
+           .message = {TR("The files show no fault, but the broker failed to read them in its last run, "
+                          "and nothing shows that this has ended. {proof}")},
+           .fix = {.how = TR("Look for disk errors with dmesg. After the broker's next startup, check "
+                             "again with its new server log.")},
+           .traits = Trait::Unsettled},
+          // A note beside the files, for a message that points to no finding, or a past one that names no
+          // cause.
+          {.variant = "routine", .traits = Trait::Routine},
+          // Any message that is only a note. "symptom", "past" or "routine" can follow.
+          {.variant = "note", .message = {kLoggedWithTitle}}}},
     {.info = {"logged-index-write-failed", Depth::Glance, TR("Failed index write"),
               TR("The broker appends a batch to the log before it writes the index. If that write "
                  "fails, the producer gets an error, and each retry is stored with the same offsets."),

@@ -21,8 +21,11 @@ inline constexpr FindingSet kDuplicatePartition{.ids = "dir-duplicate-partition"
 inline constexpr FindingSet kNoHighWatermark{.ids = "ck-hw-zero"};
 inline constexpr FindingSet kCleanerPointLeftBehind{.ids = "ck-cleaner-on-other-disk"};
 inline constexpr FindingSet kDisksOfOtherBrokers{.ids = "meta-mismatch"};
+inline constexpr FindingSet kLoggedFailure{.ids = "logged-failure"};
+inline constexpr FindingSet kFutureTimestamps{.ids = "ts-far-future"};
 inline constexpr FindingSet kMayRejectOldMarker{.ids = "pid-epoch-backwards startup-fails"};
 inline constexpr FindingSet kOffsetWrittenAgain{.ids = "batch-offset-backwards"};
+inline constexpr FindingSet kPreventsRepeat{.ids = "disk-topics-unlimited"};
 inline constexpr FindingSet kLargestTopic{.ids = "disk-largest-topic"};
 inline constexpr FindingSet kGroupBelowLogStart{.ids = "group-offset-below-start"};
 inline constexpr FindingSet kShortLivedProducers{.ids = "producers-short-lived"};
@@ -74,6 +77,7 @@ inline constexpr FindingSet kDeniedAccess{
     .ids = "fs-unreadable fs-log-not-writable fs-index-not-writable fs-dir-not-writable lock-not-writable"};
 
 // These tell whether a .log file was deleted.
+inline constexpr FindingSet kOrphanedIndex{.ids = "idx-orphan"};
 inline constexpr FindingSet kHeldSegments{.ids = "seg-deleted-but-open"};
 inline constexpr FindingSet kLogFileIsGone{.ids = "dir-empty seg-first-missing seg-compressed replica-absent"};
 inline constexpr FindingSet kLogFileIsGoneOrShort{.ids = "seg-missing seg-gap seg-active-missing seg-not-listed"};
@@ -87,6 +91,7 @@ inline constexpr FindingSet kNfsLeftover{.ids = "fs-nfs-leftover"};
 
 // For these the steps take values or commands from the broker's origin, or they say what it has not sent.
 inline constexpr FindingSet kLacksSegmentsToDecide{.ids = "segments-needed"};
+inline constexpr FindingSet kLeftOutPartitions{.ids = "replica-not-here"};
 inline constexpr FindingSet kLeftOutSegments{.ids = "segments-not-sent"};
 inline constexpr FindingSet kLostMetaProperties{.ids = "meta-missing meta-invalid"};
 

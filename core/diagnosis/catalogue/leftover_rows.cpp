@@ -185,6 +185,22 @@ CORE_TABLE CheckRow kLeftoverRows[] = {
      .variants = {{.variant = "compacted",
                    .fix = {.how = TR("If the disk is too full, check that the log cleaner is running and "
                                      "that the application deletes the keys it no longer needs.")}}}},
+    {.info = {"disk-topics-unlimited", Depth::Glance, TR("Topics without a size limit have filled the disk"),
+              TR("Kafka has no limit for a log directory as a whole. Without retention.bytes, a topic grows as fast "
+                 "as it is written until its records expire, so the disk can fill up again."),
+              kLeftoverSection},
+     .traits = Trait::Topic | Trait::Symptom | Trait::DependsOnSettings,
+     .lesson = 8,
+     .facts = {{"topics", FactKind::Words, TR("Topics")},
+               {"bytes", FactKind::Size, TR("Log size")},
+               {"command", FactKind::Words, TR("Command")}},
+     .text = {.message = {TR("The disk was full, and can fill up again. No size limit applies to {topics} ({bytes}).")},
+              .fix = {.how = TR("Set retention.bytes on the large topics.")},
+              .steps = {{TR("To keep the disk from filling up again, limit the partitions of {topics} to their "
+                            "present size."),
+                         "{command}",
+                         TR("The oldest records beyond that size from then on, on all replicas, even unread ones."),
+                         StepSpec::OnCluster}}}},
     {.info = {"fs-disk-full", Depth::Glance, TR("Low disk space"),
               TR("Startup writes indexes, producer snapshots and checkpoints, so a full disk takes the log directory "
                  "offline. Since Kafka 4.0, log recovery can also empty a segment if it cannot write a snapshot."),

@@ -7,6 +7,7 @@
 
 #include "core/case/commands/command_fact.h"
 #include "core/diagnosis/catalogue/check_row.h"
+#include "core/diagnosis/catalogue/finding_sets.h"
 
 namespace core {
 
@@ -159,6 +160,13 @@ std::uint64_t missingBytesOf(const Finding& finding)
     const std::int64_t needed = finding.evidence.find("neededBytes").value_or(TextArg()).number;
     const std::int64_t available = finding.evidence.find("freeBytes").value_or(TextArg()).number;
     return needed > available ? static_cast<std::uint64_t>(needed - available) : 0;
+}
+
+std::optional<std::int32_t> configuredNodeOf(const Finding& finding)
+{
+    const std::optional<TextArg> node =
+        isAmong(finding.id, kDisksOfOtherBrokers) ? finding.facts.find("configured") : std::nullopt;
+    return node ? std::optional(static_cast<std::int32_t>(node->number)) : std::nullopt;
 }
 
 } // namespace core

@@ -76,4 +76,7 @@ bool lacksRoomOnlyToFetch(const Finding& finding);
 /// Returns how much more free space the disk needs.
 std::uint64_t missingBytesOf(const Finding& finding);
 
+/// The node ID of the settings, if the finding says that the log dir has another.
+std::optional<std::int32_t> configuredNodeOf(const Finding& finding);
+
 } // namespace core

@@ -233,7 +233,6 @@ CORE_TABLE CheckRow kProducerRows[] = {
                {"waitingOffsets", FactKind::Count, TR("Blocked offsets")},
                {"command", FactKind::Words, TR("Command")},
                {"age", FactKind::Duration}},
-     .verify = {TR("Verify that read_committed consumers get past offset {lastStableOffset}.")},
      .text = {.message =
                   {TR_N("Producer {producerId} (epoch {producerEpoch}) left a transaction open for {age}, so "
                         "read_committed consumers stop at offset {lastStableOffset}. %n producers are affected."),

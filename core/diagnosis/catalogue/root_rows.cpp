@@ -39,6 +39,10 @@ constexpr StepList kOwnDirectorySteps{
     {TR("In log.dirs, append /{subdirectory} to the path of this log directory.")},
     {.command = "{check}", .kind = StepSpec::Check}};
 
+constexpr const char* kMountRightVolume =
+    TR("Mount this host's own volume. If that is gone, mount an empty one, and keep the present one elsewhere. "
+       "The next check then has the steps for a replaced disk.");
+
 CORE_TABLE CheckRow kRootRows[] = {
     {.info = {"ck-malformed", Depth::Glance, TR("Malformed checkpoint file"),
               TR("A checkpoint file holds a version, an entry count and one entry per partition. Most "
@@ -305,6 +309,7 @@ CORE_TABLE CheckRow kRootRows[] = {
      .traits = Trait::BeyondPrediction,
      .facts = {{"key", FactKind::Name},
                {"configured"},
+               {"host", FactKind::Name},
                {"settings", FactKind::Words},
                {"here", FactKind::Name, TR("This log dir")},
                {"there", FactKind::Name, TR("Other log dir")},
@@ -326,9 +331,24 @@ CORE_TABLE CheckRow kRootRows[] = {
           {.variant = "configured",
            .title = TR("Log directory belongs to another broker"),
            .message = {TR("meta.properties has node ID {here}, but the broker is configured with {configured}.")},
-           .fix = {RepairVerb::Propose, false, TR("Set {settings}, or mount the volume of broker {configured}.")},
+           .fix = {RepairVerb::Propose, false,
+                   TR("Mount the volume of broker {configured}. If these are its own files, set {settings} instead.")},
            .consequence = {TR(
-               "Broker {configured} will not start, because the log directory belongs to broker {here}.")}}}},
+               "Broker {configured} will not start, because the log directory belongs to broker {here}.")}},
+          // In a merge, in the place of "configured".
+          {.variant = "twice",
+           .title = TR("Log directory belongs to another broker"),
+           .message = {TR("meta.properties has node ID {here}, and so has that of {other}.")},
+           .consequence = {TR("The broker on {host} cannot start, because it has the files of broker {here}.")}},
+          // Added to either, if both IDs are in use.
+          {.variant = "of-other-node",
+           .cause = TR("The volume, or a snapshot of it, was attached to the wrong host."),
+           .fix = {RepairVerb::Propose, false, kMountRightVolume},
+           .steps = {{.text = TR("Do not start a broker on these files. The node ID {here} is another broker's, so "
+                                 "the settings must keep their own ID, or get it back."),
+                      .kind = StepSpec::Hold},
+                     replacingLogDir({kMountRightVolume}),
+                     kCheckStep}}}},
     {.info = {"meta-dup-dirid", Depth::Glance, TR("Duplicate directory ID"),
               TR("Each log directory needs a unique directory.id. The broker fails to start if two are the same."),
               kRootSection},

@@ -183,17 +183,30 @@ CORE_TABLE CheckRow kSymptomRows[] = {
                  "removes the key's values first, and the tombstone only in a later pass."),
               kSymptomSection},
      .traits = Trait::Symptom | Trait::DependsOnSettings,
-     .facts = {kSymptomRecords, kSymptomOffset, {"time", FactKind::Duration}, {"limit", FactKind::Duration}},
+     .facts = {kSymptomRecords,
+               kSymptomOffset,
+               {"time", FactKind::Duration},
+               {"limit", FactKind::Duration},
+               {"bytes", FactKind::Size}},
      .text = {.message = {TR("The tombstone at offset {offset} of {dir} is {time} old, although delete.retention.ms is "
                              "{limit}. It is removed only after its segment has rolled and been compacted twice.")},
               .fix = {.how = TR("Lower segment.ms and keep producing records. An idle partition does "
                                 "not roll, and versions before Kafka 3.1 do not compact it again.")}},
-     .variants = {{.variant = "not-null",
-                   .message = {TR(
-                       "{dir} has no tombstones, so log compaction keeps all its keys. It does have {records} "
-                       "values that are empty or the text \"null\", the first at offset {offset}.")},
-                   .fix = {.how = TR("If those values are meant to delete their keys, make the producer "
-                                     "or its serializer send a real null value.")}}}},
+     .variants =
+         {// KAFKA-8522
+          {.variant = "merged",
+           .message = {TR(
+               "The tombstone at offset {offset} of {dir} is {time} old, although "
+               "delete.retention.ms is {limit}. Before Kafka 3.1, the cleaner takes the age from "
+               "the segment, and merges newer records into that as long as they fit.")},
+           .fix = {.how = TR("Lower segment.bytes to below {bytes}, the size of that segment, and keep "
+                             "producing records. It must stay above the largest batch of the producers.")}},
+          {.variant = "not-null",
+           .message = {TR(
+               "{dir} has no tombstones, so log compaction keeps all its keys. It does have {records} "
+               "values that are empty or the text \"null\", the first at offset {offset}.")},
+           .fix = {.how = TR("If those values are meant to delete their keys, make the producer "
+                             "or its serializer send a real null value.")}}}},
     {.info = {"repartition-not-purged", Depth::Walk, TR("Repartition topic is not purged"),
               TR("A repartition topic has unlimited retention, because Kafka Streams deletes its records "
                  "once it has processed them. If those requests fail, the topic grows until the disk is "

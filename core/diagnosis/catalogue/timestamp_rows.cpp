@@ -51,7 +51,6 @@ CORE_TABLE CheckRow kTimestampRows[] = {
                {"newLogStart", FactKind::LogOffset, TR("Log start offset after the deletion")},
                {"freedBytes", FactKind::Size, TR("Space that the deletion frees")},
                {"unexpiredRecords", FactKind::Count, TR("Unexpired records that it deletes, at most")},
-               {"freed", FactKind::Words},
                {"command", FactKind::Words, TR("Command")}},
      .text = {.message = {TR("Future timestamp in segment {segment} at offset {offset}: {maxTimestamp}.")},
               .cause = TR("A producer's clock is wrong. Kafka before 4.0 accepts such timestamps by default."),
@@ -68,12 +67,6 @@ CORE_TABLE CheckRow kTimestampRows[] = {
            .message = {TR("Future timestamp (year {year}) in segment {segment} at offset {offset}: "
                           "{maxTimestampValue} looks like nanoseconds instead of milliseconds ({intended}).")},
            .cause = kAgeWrongUnit},
-          {.variant = "deletable",
-           .steps = {{kAgeCorrectProducer},
-                     {TR("To free {freed} on each replica of {dir}, delete its records below offset {newLogStart} "
-                         "while the broker runs. seglens retention shows this for each partition."),
-                      "{command}", TR("Up to {unexpiredRecords} records that may not have expired, on all replicas."),
-                      StepSpec::OnCluster}}},
           {.variant = "blocks",
            .inService = TR("With retention.ms = {retention}, this segment and all later ones "
                            "are not deleted by age until {deletableFrom}.")},

@@ -41,11 +41,6 @@ constexpr FindingText kTopicToEarliest = {
 constexpr StepSpec kTopicConfirmOwner = {
     TR("Confirm that {owner} uses {topic}, and check the topic's settings."),
     "kafka-configs.sh --bootstrap-server HOST:PORT --describe --all --entity-type topics --entity-name {topic}"};
-constexpr StepSpec kTopicVerifyGroup = {
-    TR("Once group {group} runs again, verify that its committed offsets advance.")};
-constexpr StepSpec kTopicVerifyOwner = {
-    TR("Verify that {owner} has all its state. A running process may hold the only copy, so export the "
-       "state before a restart.")};
 constexpr const char* kTopicAutoCreated = TR("The topic was created automatically or by hand, not by its application.");
 
 CORE_TABLE CheckRow kTopicRows[] = {
@@ -62,7 +57,6 @@ CORE_TABLE CheckRow kTopicRows[] = {
                {"lastMissing", FactKind::LogOffset, TR("Last missing offset")},
                {"lastProcessed", FactKind::LogOffset},
                {"lastOffset", FactKind::LogOffset}},
-     .verify = kTopicVerifyGroup,
      .text = {.message = {TR("Group {group} committed offset {committedOffset}, but {dir} ends at "
                              "{logEnd}. The log was probably truncated after the commit.")},
               .inService = kTopicResets,
@@ -125,7 +119,6 @@ CORE_TABLE CheckRow kTopicRows[] = {
                kTopicCommand,
                {"logStart", FactKind::LogOffset, TR("Log start offset")},
                {"lastMissed", FactKind::LogOffset}},
-     .verify = kTopicVerifyGroup,
      .text =
          {.message = {TR("Group {group} committed offset {committedOffset}, but {dir} starts at {logStart}. Offsets "
                          "{committedOffset} to {lastMissed} were probably deleted before it read them.")},
@@ -225,7 +218,6 @@ CORE_TABLE CheckRow kTopicRows[] = {
                  "starts. This is expected only if the application stores its position elsewhere."),
               kTopicSection},
      .facts = {kTopicGroup, {"generation", FactKind::Number, TR("Generation")}, {"stops", FactKind::Count}},
-     .verify = kTopicVerifyGroup,
      .text =
          {.message = {TR("Group {group} reached generation {generation} without a committed offset.")},
           .cause = TR(
@@ -249,7 +241,6 @@ CORE_TABLE CheckRow kTopicRows[] = {
                kTopicCommitted,
                kTopicPartitions,
                {"coordinatorPartition", FactKind::Name, TR("Coordinator partition")}},
-     .verify = kTopicVerifyGroup,
      .text =
          {.message = {TR(
               "__consumer_offsets now has {partitions} partitions, so group {group} is looked up in "
@@ -298,7 +289,9 @@ CORE_TABLE CheckRow kTopicRows[] = {
               .cause = kTopicAutoCreated,
               .fix = {.how = TR("Set {required} on the topic.")},
               .consequence = {TR("{owner} can fail or lose state because of the settings of {topic}.")},
-              .confirm = kTopicConfirmOwner},
+              .steps = {{TR("Set {required} on each topic in this command. First confirm which application uses it, "
+                            "since only its name or its records suggest that."),
+                         "{command}"}}},
      .variants = {{.variant = "expires-by-default",
                    .message = {TR(
                        "{dir} probably belongs to {owner} and needs {required}. If the broker has the default "
@@ -309,7 +302,8 @@ CORE_TABLE CheckRow kTopicRows[] = {
                   {.variant = "partitions",
                    .message = {TR("{dir} probably belongs to {owner} and needs a single partition, but "
                                   "the topic has at least {partitions}.")},
-                   .fix = {.how = TR("Stop the application and move its records to a topic with one partition.")}}}},
+                   .fix = {.how = TR("Stop the application and move its records to a topic with one partition.")},
+                   .confirm = kTopicConfirmOwner}}},
     {.info = {"topic-state-deleted", Depth::Walk, TR("Application state was deleted"),
               TR("The application rebuilds its state by reading this topic from the beginning, but the oldest records "
                  "have been deleted. The application is inferred from the topic name or the first records."),
@@ -321,7 +315,6 @@ CORE_TABLE CheckRow kTopicRows[] = {
                kTopicExpiresAt,
                kTopicCommand,
                {"lastDeleted", FactKind::LogOffset, TR("Last deleted offset")}},
-     .verify = kTopicVerifyOwner,
      .text = {.message = {TR("{dir} probably belongs to {owner}, which needs its old records. Offsets 0 "
                              "to {lastDeleted} have been deleted.")},
               .cause = kTopicAutoCreated,
@@ -339,7 +332,8 @@ CORE_TABLE CheckRow kTopicRows[] = {
           // The deleted records are an application's state, not a schema history.
           {.variant = "state",
            .fix = {.how = TR("Retention keeps deleting older state. Before you restore what the "
-                             "application is missing, set {required} on the topic.")}},
+                             "application is missing, set {required} on the topic. A running process may hold the "
+                             "only copy, so export its state before a restart.")}},
           // The deleted records are a connector's schema history.
           {.variant = "history",
            .fix = {.how = TR(
@@ -360,7 +354,6 @@ CORE_TABLE CheckRow kTopicRows[] = {
                {"schemaId", FactKind::Number, TR("Schema ID")},
                {"valuePosition", FactKind::Byte, TR("Position in the value")},
                {"nextOffset", FactKind::LogOffset}},
-     .verify = kTopicVerifyGroup,
      .text = {.cause = TR("A producer that uses a different serializer, such as the console producer."),
               .fix = {.how = TR("Fix the producer, and let consumers handle or skip such records (in "
                                 "Kafka Connect: errors.tolerance=all with a dead letter queue).")},
@@ -494,7 +487,6 @@ CORE_TABLE CheckRow kTopicRows[] = {
                {"minIsr", FactKind::Number, TR("Minimum in-sync replicas")},
                {"replicas", FactKind::Count, TR("Replicas")},
                kTopicCommand},
-     .verify = {TR("Verify that the broker no longer logs NotEnoughReplicasException.")},
      .text = {.message = {TR("{topic} has a replication factor of {replicas}, but min.insync.replicas is "
                              "{minIsr}.")},
               .cause = TR("min.insync.replicas was raised without adding replicas."),
@@ -549,8 +541,8 @@ CORE_TABLE CheckRow kTopicRows[] = {
                {"written", FactKind::Count, TR("Offsets since the log start")}},
      .text = {.message = {TR("Compaction removed {removed} of the {written} records of {dir}.")},
               .cause = TR("cleanup.policy includes compact, and later records have the same keys."),
-              .fix = {.how = TR("If consumers need every record, set cleanup.policy=delete. This does "
-                                "not restore the removed records.")}},
+              .inService = TR("That is what a compacted topic is for. A topic whose consumers need every record "
+                              "would have cleanup.policy=delete.")},
      .variants = {{.variant = "inferred",
                    .message = {TR("{removed} of the {written} offsets of {dir} have no record, probably "
                                   "because of compaction.")},

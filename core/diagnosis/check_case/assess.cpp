@@ -24,6 +24,7 @@
 #include "core/diagnosis/brokers/full_disk.h"
 #include "core/diagnosis/brokers/held_segments.h"
 #include "core/diagnosis/brokers/history_check.h"
+#include "core/diagnosis/brokers/host_check.h"
 #include "core/diagnosis/brokers/last_quorum_leader.h"
 #include "core/diagnosis/brokers/own_directory.h"
 #include "core/diagnosis/brokers/records_aside.h"
@@ -429,6 +430,7 @@ private:
         }
         blameFullDisk(finding, case_);
         takeCauseFromLog(finding, case_);
+        noteOwnerOfStoredId(finding, case_);
         offerAdoption(finding, case_, options_.workingDir);
         adviseOnlyVoter(finding, case_, options_.workingDir, context_.withoutProgress());
         offerOwnDirectory(finding, case_, options_.workingDir);

@@ -25,6 +25,7 @@ enum class WalkTo : std::uint8_t { FirstDataBatch, LastDataBatch };
 struct FoundDataBatch {
     BatchHeader header;
     bool walkWasCutShort = false; // so later data batches may follow
+    std::optional<TimestampMs> earliest = {}; // of a first batch and those right after it
 };
 
 bool holdsRecords(const BatchHeader& header)
@@ -77,6 +78,32 @@ std::vector<std::uint64_t> startsNearEnd(const PartitionDir& partition, const Se
     return starts;
 }
 
+/// Messages of Kafka 0.9 and older have no time.
+std::optional<TimestampMs> timeOfBatch(const BatchHeader& header)
+{
+    return header.maxTimestamp.value >= 0 ? std::optional(header.maxTimestamp) : std::nullopt;
+}
+
+/// One record that is dated in the future gives its whole batch that time, so the next batches have a say too.
+std::optional<FoundDataBatch> firstDataBatchOf(Bytes log)
+{
+    constexpr int kDatingBatches = 4;
+    std::optional<FoundDataBatch> first = dataBatchFrom(log, 0, WalkTo::FirstDataBatch);
+    if (!first) {
+        return std::nullopt;
+    }
+
+    first->earliest = timeOfBatch(first->header);
+    std::optional<FoundDataBatch> next = first;
+    for (int read = 1; read < kDatingBatches && next && first->earliest; ++read) {
+        next = dataBatchFrom(log, next->header.end(), WalkTo::FirstDataBatch);
+        if (next && timeOfBatch(next->header)) {
+            first->earliest = std::min(first->earliest, timeOfBatch(next->header));
+        }
+    }
+    return first;
+}
+
 std::optional<FoundDataBatch> dataBatchIn(const PartitionDir& partition, const Segment& segment, WalkTo goal)
 {
     const Result<FileContent> content = openFile(partition, segment.log.name);
@@ -85,7 +112,7 @@ std::optional<FoundDataBatch> dataBatchIn(const PartitionDir& partition, const S
     }
     const Bytes log = content.value().bytes();
     if (goal == WalkTo::FirstDataBatch) {
-        return dataBatchFrom(log, 0, goal);
+        return firstDataBatchOf(log);
     }
     for (const std::uint64_t start : startsNearEnd(partition, segment, log)) {
         if (std::optional<FoundDataBatch> found = dataBatchFrom(log, start, goal)) {
@@ -112,19 +139,13 @@ std::optional<FoundDataBatch> dataBatchAtEnd(const PartitionDir& partition, Walk
     return std::nullopt;
 }
 
-/// Messages of Kafka 0.9 and older have no time.
-std::optional<TimestampMs> timeOfBatch(const BatchHeader& header)
-{
-    return header.maxTimestamp.value >= 0 ? std::optional(header.maxTimestamp) : std::nullopt;
-}
-
 } // namespace
 
 LogEnds readLogEnds(const PartitionDir& partition)
 {
     LogEnds ends;
     if (const std::optional<FoundDataBatch> first = dataBatchAtEnd(partition, WalkTo::FirstDataBatch)) {
-        ends.oldest = timeOfBatch(first->header);
+        ends.oldest = first->earliest;
         ends.firstCodec = first->header.codec();
     }
     if (const std::optional<FoundDataBatch> last = dataBatchAtEnd(partition, WalkTo::LastDataBatch)) {

@@ -17,6 +17,7 @@ namespace core {
 namespace {
 
 constexpr std::int64_t kFutureSlack = 86'400'000; // a day
+constexpr std::int64_t kClockSlack = 60'000;      // by which the clocks of a producer and a broker may differ
 constexpr std::int64_t kLastYear = 9999;          // later ones are told as a year, not as a date
 
 class TimestampCheck : public BatchCheck<TimestampCheck> {
@@ -69,6 +70,7 @@ private:
     };
 
     bool isFuture(const SegmentAge& age) const;
+    bool holdsBackExpired(const SegmentAge& age) const;
     bool isExpired(TimestampMs time) const;
     TimestampMs deletableFrom(TimestampMs time) const; // the end of time where it lies behind that
     FindingDraft draft(const char* id, Severity severity, const SegmentAge& age, std::int64_t count);
@@ -92,7 +94,19 @@ bool TimestampCheck::isFuture(const SegmentAge& age) const
     if (context_.now() < TimestampMs{0}) { // nothing tells the time: only what no clock can show
         return likelyUnit(age.largest) == TimeUnit::Micros || likelyUnit(age.largest) == TimeUnit::Nanos;
     }
-    return age.largest.value - context_.now().value > kFutureSlack;
+    const std::int64_t aheadMs = age.largest.value - context_.now().value;
+    return aheadMs > kFutureSlack || (aheadMs > kClockSlack && holdsBackExpired(age));
+}
+
+/// With a short retention time, even some minutes keep records that should be gone.
+bool TimestampCheck::holdsBackExpired(const SegmentAge& age) const
+{
+    const auto hasExpiredRecords = [this](const SegmentAge& each) {
+        return each.oldest >= TimestampMs{0} && isExpired(each.oldest);
+    };
+    const bool isFarAhead = age.largest.value - context_.now().value > context_.settings().retentionMs;
+    return context_.timeRetentionApplies() && context_.isRetentionGiven() &&
+           ((isFarAhead && hasExpiredRecords(age)) || (&age != &ages_.back() && hasExpiredRecords(*(&age + 1))));
 }
 
 TimestampMs TimestampCheck::deletableFrom(TimestampMs time) const
@@ -166,11 +180,9 @@ void TimestampCheck::addDeletion(FindingDraft& finding) const
     }
 
     const Command command = deleteRecordsCommand(partition.name->topic, partition.name->partition, tried->logStart);
-    finding.variant("deletable")
-        .fact("newLogStart", tried->logStart)
+    finding.fact("newLogStart", tried->logStart)
         .fact("freedBytes", tried->freedBytes)
         .fact("unexpiredRecords", tried->unexpiredRecords)
-        .phrase("freed", freedBytesText(*tried, forecast.value()))
         .phrase("command", commandFact(command));
 }
 

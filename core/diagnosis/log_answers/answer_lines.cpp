@@ -19,6 +19,7 @@
 #include "core/case/server_log/quote_text.h"
 #include "core/diagnosis/answer_types/step_command.h"
 #include "core/diagnosis/brokers/node_roles.h"
+#include "core/diagnosis/catalogue/finding_sets.h"
 #include "core/diagnosis/copies/file_requests.h"
 #include "core/diagnosis/incidents/incident.h"
 #include "core/diagnosis/log_answers/deleted_offsets.h"
@@ -571,7 +572,8 @@ private:
         if (state == LineOutcome::State::OverWithLoss) {
             return TR("This is over, but it may have cost records.");
         }
-        const bool needsNothing = std::ranges::none_of(assessment_.findings, isProblem);
+        const auto hasSteps = [](const Finding& each) { return isProblem(each) || isAmong(each.id, kPreventsRepeat); };
+        const bool needsNothing = std::ranges::none_of(assessment_.findings, hasSteps);
         return needsNothing ? TR("This is over. There is nothing to do.") : TR("This is over.");
     }
 

@@ -33,8 +33,10 @@
 #include "core/diagnosis/brokers/host_check.h"
 #include "core/diagnosis/brokers/settings_check.h"
 #include "core/diagnosis/brokers/stored_identity.h"
+#include "core/diagnosis/brokers/unlimited_topics.h"
 #include "core/diagnosis/catalogue/finding_draft.h"
 #include "core/diagnosis/catalogue/finding_sets.h"
+#include "core/diagnosis/catalogue/named_facts.h"
 #include "core/diagnosis/copies/files_read.h"
 #include "core/diagnosis/incidents/incident.h"
 #include "core/diagnosis/log_answers/deleted_offsets.h"
@@ -434,7 +436,9 @@ private:
         // A pasted line that names no node can be from any broker.
         const bool ofAnyBroker = match.pasted && broker == nullptr && !line.story->nodeId && case_.hasData();
         const auto concernsAuthor = [&](const Finding& finding) {
-            return ofPeer || ofAnyBroker || finding.evidence.find("needed") ||
+            // The files of another broker go by the ID of that one.
+            const bool isOnItsHost = line.story->nodeId && configuredNodeOf(finding) == line.story->nodeId;
+            return ofPeer || ofAnyBroker || isOnItsHost || finding.evidence.find("needed") ||
                    &case_.brokerOf(finding.logDir) == broker;
         };
 
@@ -811,7 +815,10 @@ private:
         if (counterpart == nullptr && isIntactFor(*match.message, broker) && kind.severity != Severity::Info &&
             match.message->impact != Impact::Writes && isRepairable(*match.message) &&
             absentPartitionSentence(line.logged, case_).empty()) {
-            finding.variant("not-in-files");
+            finding.inferred = true;
+            if (failure && !broker->wasRunning()) {
+                finding.variant("not-in-files");
+            }
         }
         if (failure && waitsForFiles(line)) {
             finding.variant("not-sent");
@@ -830,6 +837,24 @@ private:
         const std::size_t ownLogDir =
             logDirOfLine(line.logged, case_).value_or(isFullDisk ? largestLogDirOf(*broker) : logDirOf(broker));
         report(std::move(finding), confirmed ? counterpart->logDir : ownLogDir);
+        if (isFullDisk) {
+            reportUnlimitedTopics(ownLogDir);
+        }
+    }
+
+    /// A limit by the present size would delete the records that a repair is yet to bring back.
+    void reportUnlimitedTopics(std::size_t logDir)
+    {
+        const auto lacksRecords = [](const Finding& each) {
+            return isProblem(each) && each.has(Trait::MissingRecords | Trait::Replicas);
+        };
+        const auto isReported = [](const Finding& each) { return isAmong(each.id, kPreventsRepeat); };
+        if (std::ranges::any_of(ofFiles_, lacksRecords) || std::ranges::any_of(found_, isReported) || !complete_) {
+            return;
+        }
+        if (std::optional<Finding> finding = checkUnlimitedTopics(case_, logDir)) {
+            found_.push_back(std::move(*finding));
+        }
     }
 
     /// Reports the line as the cause of each repeat of offsets that it has left. Returns whether there is any.

@@ -54,13 +54,6 @@ bool mayBeAboutPartition(const LogMatch& match, const std::string& dir)
     return match.morePlaces || match.places.empty() || std::ranges::any_of(match.places, mayBeIt);
 }
 
-bool mayHaveLogged(const LogStory& story, std::string_view messageId, const std::string& dir)
-{
-    return std::ranges::any_of(story.matches, [&](const LogMatch& match) {
-        return match.message->id == messageId && mayBeAboutPartition(match, dir);
-    });
-}
-
 bool mayHaveTruncated(const LogStory& story, const std::string& dir)
 {
     return std::ranges::any_of(story.matches, [&dir](const LogMatch& match) {
@@ -342,6 +335,13 @@ const LogMessage& coordinatorInPreallocatedSpace()
 }
 
 } // namespace
+
+bool mayHaveLogged(const LogStory& story, std::string_view messageId, const std::string& dir)
+{
+    return std::ranges::any_of(story.matches, [&](const LogMatch& match) {
+        return match.message->id == messageId && mayBeAboutPartition(match, dir);
+    });
+}
 
 LogMatch heldAgainstCase(LogMatch match, const LogStory& story, const Case& subject)
 {

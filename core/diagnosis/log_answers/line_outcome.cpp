@@ -20,6 +20,7 @@
 #include "core/diagnosis/brokers/history_check.h"
 #include "core/diagnosis/copies/short_reads.h"
 #include "core/diagnosis/incidents/incident.h"
+#include "core/diagnosis/log_answers/line_in_case.h"
 #include "core/diagnosis/log_answers/unread_crcs.h"
 #include "core/diagnosis/offsets/partial_copy.h"
 #include "core/diagnosis/replicas/replica_peers.h"
@@ -413,7 +414,18 @@ LineOutcome LineJudge::outcomeOfRecovery(const LoggedLine& line) const
     const Text happened = sentence(hasLoadedSince && message.whenOver != nullptr ? message.whenOver : message.meaning);
     if (endOfMessage(message) == EndedBy::Truncation) {
         const Text finished = sentence(TR("The broker then finished loading its logs."));
+        // A group that can skip records by it has a finding of its own, and the follow-ups name what it has cost.
+        const auto isSound = [&](const LogPlace& place) {
+            return isReplicaSound(*line.broker, place) &&
+                   !mayHaveLogged(*line.story, "recovery-deleted-segments", place.dir);
+        };
+        const bool showsAllPlaces =
+            line.broker != nullptr && coverage_.isComplete() && !match.morePlaces && !match.places.empty();
+        const bool hasResumed = line.story->lastReady > lastMomentOf(match);
+        const bool isSettled =
+            hasResumed && showsAllPlaces && std::ranges::all_of(match.places, isSound) && areDeletedFilesGone(line);
         return hasLoadedSince ? LineOutcome{.state = LineState::OverWithLoss,
+                                            .endsAlarm = isSettled,
                                             .reasons = {happened, detailOf(match, match.last), finished}}
                               : LineOutcome();
     }

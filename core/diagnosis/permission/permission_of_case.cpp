@@ -6,6 +6,7 @@
 #include "core/case/case_evidence.h"
 #include "core/case/known_copies.h"
 #include "core/diagnosis/brokers/node_roles.h"
+#include "core/diagnosis/catalogue/named_facts.h"
 #include "core/diagnosis/copies/files_read.h"
 #include "core/diagnosis/offsets/put_back_segments.h"
 #include "core/diagnosis/permission/permission_reasons.h"
@@ -205,6 +206,13 @@ StartFacts startFactsOf(const Case& subject, const Assessment& assessment,
         BrokerAtStart& added = facts.brokers.emplace_back();
         added.identity = {
             .broker = index, .node = broker.nodeId, .isController = isDedicatedController(subject, broker)};
+        // On the volume of another broker, it is still the configured node that would start.
+        for (const Finding& finding : assessment.findings) {
+            if (const auto configured = configuredNodeOf(finding);
+                configured && finding.stepsFrom != nullptr && &subject.brokerOf(finding.logDir) == &broker) {
+                added.identity.node = configured;
+            }
+        }
         added.logDirs = broker.logDirs;
         added.isRunning = broker.wasRunning();
         const bool isOnlyCopyRepaired =

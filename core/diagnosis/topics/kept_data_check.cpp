@@ -118,14 +118,16 @@ void checkDeletedKeys(const TopicContext& topic)
     struct Tombstone {
         Offset offset;
         TimestampMs time;
+        bool hasDeleteHorizon; // the cleaner sets it since Kafka 3.1
     };
     std::optional<Tombstone> tombstone; // the first one
     std::optional<Offset> firstEmpty;
     std::uint64_t empty = 0;
     bool hasValues = false;
-    const RangeRead read = topic.sample([&](const BatchHeader&, const Record& record) {
+    const RangeRead read = topic.sample([&](const BatchHeader& batch, const Record& record) {
         if (!record.value) {
-            tombstone = Tombstone{.offset = record.offset, .time = record.timestamp};
+            tombstone = Tombstone{
+                .offset = record.offset, .time = record.timestamp, .hasDeleteHorizon = batch.hasDeleteHorizon()};
         } else if (looksLikeTombstone(*record.value)) {
             firstEmpty = firstEmpty.value_or(record.offset);
             ++empty;
@@ -142,6 +144,12 @@ void checkDeletedKeys(const TopicContext& topic)
         const std::int64_t age = topic.check.now() - tombstone->time;
         // The cleaner needs two passes: the first starts delete.retention.ms, and a later one removes the tombstone.
         if (age > 2 * limit + kTwoPassesMs) {
+            // A segment that the cleaner has been through has rolled already, so segment.ms cannot help.
+            const Segment* const segment = topic.partition.segmentOf(tombstone->offset);
+            if (segment != nullptr && topic.partition.cleanerPoint > tombstone->offset &&
+                !tombstone->hasDeleteHorizon) {
+                finding.variant("merged").fact("bytes", segment->log.size);
+            }
             topic.check.report(
                 finding.fact("offset", tombstone->offset).fact("time", age / 1000 * 1000).fact("limit", limit));
         }

@@ -125,6 +125,7 @@ void checkOwnerSettings(const TopicContext& topic, const TopicOwner& owner)
 
     FindingDraft finding = topic.draft(lost ? "topic-state-deleted" : "topic-owner-settings", Severity::Degraded);
     finding.fact("owner", owner.name);
+    finding.inferred = true;
     if (lost) {
         finding.fact("lastDeleted", topic.start + -1).variant(isHistory ? "history" : "state");
     }

@@ -8,6 +8,7 @@
 
 #include <algorithm>
 
+#include "core/diagnosis/catalogue/finding_sets.h"
 #include "core/remedy/steps/places/files_at_hand.h"
 #include "core/remedy/steps/places/host_procedure.h"
 #include "core/remedy/steps/places/places_of_case.h"
@@ -83,7 +84,7 @@ ListsOfIncidents listsByRules(const CaseFacts& facts, const ChosenRepairs& repai
 
 Ending endingWithCheck(Command check)
 {
-    return {.check = withCommand({.what = act::CheckAgain{}}, std::move(check))};
+    return {.check = withCommand({.what = act::CheckAgain{}, .role = StepRole::PlainCheck}, std::move(check))};
 }
 
 SlottedActions slotsOfProblems(const ListsOfIncidents& lists, Actions repairs, std::span<const StepBroker> places,
@@ -104,6 +105,20 @@ SlottedActions slotsOfProblems(const ListsOfIncidents& lists, Actions repairs, s
     return sortIntoSlots(lists.ofProblems, repairs, places, ending);
 }
 
+/// The setting that has let it happen is no fault of the files, so it is a note. Its step still ends the procedure.
+void addPreventionOfRepeat(SlottedActions& actions, const CaseFacts& facts, const ListsOfIncidents& lists)
+{
+    for (std::size_t note = lists.problemCount; note < facts.incidents().size(); ++note) {
+        if (!isAmong(facts.findingsOf(note, &Incident::fix).front()->id, kPreventsRepeat)) {
+            continue;
+        }
+        for (Action step : lists.ofNotes[note - lists.problemCount]) {
+            step.incidents = {note};
+            actions.push_back({Slot::Closing, std::move(step)});
+        }
+    }
+}
+
 } // namespace
 
 std::optional<CaseProcedures> proceduresByRules(const CaseFacts& facts, const AssessOptions& options,
@@ -116,9 +131,10 @@ std::optional<CaseProcedures> proceduresByRules(const CaseFacts& facts, const As
     std::vector<StepBroker> places = stepBrokersOf(facts.subject(), lists.ofProblems);
     addStartProofs(places, facts, repairs, previewWithNewLogDirs(facts).value_or(commands.preview()));
 
-    const SlottedActions actions = slotsOfProblems(lists, repairs.steps, places, commands.check());
-    std::optional<Procedure> procedure = commands.isForOrigin() ? procedureOnHosts(facts, actions, places)
-                                                                : procedureAtHand(facts, options, actions, places);
+    SlottedActions actions = slotsOfProblems(lists, repairs.steps, places, commands.check());
+    addPreventionOfRepeat(actions, facts, lists);
+    std::optional<Procedure> procedure =
+        commands.isForOrigin() ? procedureOnHosts(facts, actions, places) : procedureAtHand(facts, actions, places);
     if (!procedure) {
         return std::nullopt;
     }

@@ -818,7 +818,11 @@ private:
         out.push_back(indentedParagraph(say(TR("Some files are incomplete or disagree, as after a crash or in a "
                                                "copy of a running broker. Ask whoever made the copy.")),
                                         Tone::Plain));
-        const CrashSteps crashSteps = steps_.empty() ? CrashSteps::OnRequest : CrashSteps::AfterCommonOnes;
+        const auto asksForAnswer = [](const Step& step) {
+            return step.kind == StepSpec::Check && step.command.empty();
+        };
+        const CrashSteps crashSteps =
+            std::ranges::all_of(steps_, asksForAnswer) ? CrashSteps::OnRequest : CrashSteps::AfterCommonOnes;
         for (const Text& line : answerSentences(*question_, crashSteps)) {
             out.push_back(indentedParagraph(say(line), Tone::Plain));
         }
@@ -843,16 +847,10 @@ private:
         if (!steps_.empty()) {
             out.push_back({say(listing_.title), Tone::Strong});
         }
-
-        // Where the set-up would push a hold or a stop off the first screen, it waits for the first command.
-        const Paragraph setUp{.text = say(listing_.setUp), .lead = " ", .indent = 1};
-        const bool fitsAbove = layout_.columns == 0 || heightOf(out) + heightOf({setUp}) <= kLinesBeforeSteps;
-        bool isSetUp = setUp.text.empty();
+        if (!listing_.onlyCopyNote.empty()) {
+            out.push_back({.text = say(listing_.onlyCopyNote), .lead = " ", .indent = 1});
+        }
         for (const AnswerStep& step : listing_.list) {
-            if (!isSetUp && (fitsAbove || step.hasCommand())) {
-                out.push_back(setUp);
-                isSetUp = true;
-            }
             addStep(out, step);
         }
 
@@ -883,9 +881,10 @@ private:
         out.push_back(stepParagraph(step));
         addBelow(step.note);
         for (const StepRun& run : step.runs) {
-            addBelow(run.label, Tone::Dim);
+            addBelow(run.label);
             addCommand(run.command);
         }
+        addBelow(step.setUp);
         addBelow(step.replays.empty() ? Text() : replayLabel());
         std::ranges::for_each(step.replays, addCommand);
         addBelow(step.noteWithCommand, Tone::Plain, /*wraps=*/false);
@@ -994,8 +993,8 @@ private:
     {
         std::ranges::copy(remainingTitles(listed), std::back_inserter(top));
         addPermission(top);
-        if (!listing_.setUp.empty()) {
-            top.push_back({say(listing_.setUp)});
+        if (!listing_.onlyCopyNote.empty()) {
+            top.push_back({say(listing_.onlyCopyNote)});
         }
         return layout_.columns > 0 && !steps_.empty() && heightOf(top) > kLinesBeforeSteps;
     }

@@ -25,6 +25,12 @@ Text whyRepairProvesNoStartup(const Case& repaired, bool isPartial)
 
 } // namespace
 
+bool repairsOnlyPart(const RepairRequest& request)
+{
+    // The copies of --replica take the place of the other brokers, and may be older than those.
+    return !request.partitions.empty() || !request.replicas.empty();
+}
+
 void listenForPermission(StartPermission& permission, RepairEvents& events, const RepairRequest& request,
                          const RunContext& context)
 {
@@ -38,8 +44,7 @@ void listenForPermission(StartPermission& permission, RepairEvents& events, cons
         }
     };
 
-    // The copies of --replica take the place of the other brokers, and may be older than those.
-    const bool isPartial = !request.partitions.empty() || !request.replicas.empty();
+    const bool isPartial = repairsOnlyPart(request);
     events.applied = [&permission, before, isPartial, quiet = context.withoutProgress()](const CaseRepair& repair) {
         // The first objection gives the reason. A failed startup shows by itself, but discarded records do not.
         FindingRefs findings = refsTo(repair.findings());

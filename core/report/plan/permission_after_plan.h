@@ -12,4 +12,7 @@ namespace core {
 void listenForPermission(StartPermission& permission, RepairEvents& events, const RepairRequest& request,
                          const RunContext& context);
 
+/// Whether the request leaves that permission open, because it does not see all files as they will be.
+bool repairsOnlyPart(const RepairRequest& request);
+
 } // namespace core

@@ -58,8 +58,9 @@ std::string markdownStep(const ReportBlock& block)
     const std::vector<std::string>& cells = block.rows.front();
     if (block.badge.empty()) {
         const std::string indent(4, ' ');
-        const std::string host = block.text.empty() ? "" : indent + markdownEscaped(block.text) + '\n';
-        return host + markdownCode(cells.front(), indent);
+        const std::string words = block.text + block.caption;
+        const std::string label = words.empty() ? "" : indent + markdownEscaped(words) + '\n';
+        return cells.front().empty() ? label : label + markdownCode(cells.front(), indent);
     }
     std::string out = block.badge + ". " + markdownEscaped(block.text + block.caption);
     out += cells.at(1).empty() ? "" : " **" + markdownEscaped(cells[1]) + "**";

@@ -17,14 +17,14 @@ std::string commandOnPage(const std::string& given, const ReportAnswer& answer, 
     return command.empty() ? "" : language.text(sentence("%1", {arg::words(command)}));
 }
 
-/// The commands of a step with several places follow in blocks of their own.
+/// Commands with a label follow in blocks of their own.
 std::vector<ReportBlock> blocksOfStep(const AnswerStep& step, const ReportAnswer& answer,
                                       const ReportLanguage& language)
 {
     using Kind = ReportBlock::Kind;
     const auto said = [&language](const Text& text) { return text.empty() ? std::string() : language.text(text); };
-    const bool hasOnePlace = step.runs.size() == 1;
-    const std::string command = hasOnePlace ? commandOnPage(step.runs.front().command, answer, language) : "";
+    const bool hasOwnCommand = step.runs.front().label.empty();
+    const std::string command = hasOwnCommand ? commandOnPage(step.runs.front().command, answer, language) : "";
     const std::string rest = said(followedBy(step.text.rest, step.note));
 
     std::vector<ReportBlock> blocks;
@@ -38,10 +38,13 @@ std::vector<ReportBlock> blocksOfStep(const AnswerStep& step, const ReportAnswer
                       .aside = said(step.outcome),
                       .caption = rest.empty() || language.code != "en" ? rest : " " + rest});
 
-    for (const StepRun& run : hasOnePlace ? std::span<const StepRun>() : step.runs) {
+    for (const StepRun& run : std::span(step.runs).subspan(hasOwnCommand ? 1 : 0)) {
         blocks.push_back({.kind = Kind::Step,
                           .text = said(run.label),
                           .rows = {{commandOnPage(run.command, answer, language), "", ""}}});
+    }
+    if (!step.setUp.empty()) {
+        blocks.push_back({.kind = Kind::Step, .rows = {{"", "", ""}}, .caption = said(step.setUp)});
     }
     Text label = replayLabel();
     for (const std::string& replay : step.replays) {
@@ -74,8 +77,8 @@ std::vector<ReportBlock> stepsBlocks(const ReportAnswer& answer, const ReportLan
     }
 
     std::vector<ReportBlock> blocks{{.kind = Kind::Heading, .text = language.text(steps.title), .level = 2}};
-    if (!steps.setUp.empty()) {
-        blocks.push_back({Kind::Paragraph, language.text(steps.setUp)});
+    if (!steps.onlyCopyNote.empty()) {
+        blocks.push_back({Kind::Paragraph, language.text(steps.onlyCopyNote)});
     }
     for (const AnswerStep& step : steps.list) {
         std::ranges::move(blocksOfStep(step, answer, language), std::back_inserter(blocks));

@@ -1,5 +1,6 @@
 // The answer of `check` on a terminal is short, starts with the consequence, and says each thing once.
 
+#include <QRegularExpression>
 #include <QTemporaryDir>
 #include <QtTest>
 
@@ -108,26 +109,6 @@ private Q_SLOTS:
         const QStringList lines = answerOn({"data", "pasted.txt"}, 100);
         QCOMPARE(lines.mid(0, 24).filter(u"  1. "_s).size(), 1);
         QCOMPARE(lines.filter(u"In your log:"_s).size(), 2);
-    }
-
-    void theLastStepVerifies_data()
-    {
-        QTest::addColumn<QString>("name");
-        for (const char* const name :
-             {"incidents/cleaner-died-offsets-topic-huge", "incidents/min-isr-above-replicas", "drills/g-hanging-txn",
-              "situations/06-committed-beyond-the-end", "situations/17-offsets-topic-got-more-partitions",
-              "situations/18-json-record-in-an-avro-topic", "situations/25-connect-offsets-with-delete"}) {
-            QTest::newRow(name) << QString::fromLatin1(name);
-        }
-    }
-
-    void theLastStepVerifies()
-    {
-        QFETCH(QString, name);
-        Json incidents = runCli({"check", fixture(name.toStdString()), "--json"}).json()["incidents"];
-        QCOMPARE(std::ranges::count_if(incidents, [](const Json& each) { return each["severity"] != "info"; }), 1);
-        const QString last = QString::fromStdString(incidents[0]["steps"].back()["text"].get<std::string>());
-        QVERIFY2(last.contains(u"verify"_s, Qt::CaseInsensitive), qPrintable(last));
     }
 
     void aFewOldValuesInACompactedTopicAreNoNote()
@@ -280,8 +261,10 @@ private Q_SLOTS:
         const Json stop = Json::parse(answerOnFiles(files, {"--json"}).join(u' ').toStdString()).at("steps").at(0);
         QCOMPARE(stop.at("kind"), "stop");
         QCOMPARE(lines.filter(u" is stopped"_s).size(), 1);
-        QCOMPARE(lines.filter(u"  seglens check "_s).size(), 1);
-        QVERIFY(lines.indexOf(lines.filter(u"  seglens check "_s).at(0)) > lines.indexOf(labelledLines(lines).at(1)));
+        const QStringList starts =
+            lines.filter(QRegularExpression(u"^  [0-9]\\. .*([Ss]tart (it|the broker|broker))"_s));
+        QVERIFY2(starts.size() == 1, qPrintable(lines.join(u'\n')));
+        QVERIFY(lines.indexOf(starts.at(0)) > lines.indexOf(labelledLines(lines).at(1)));
     }
 
     void hundredsOfFaultsFitOnAScreen()

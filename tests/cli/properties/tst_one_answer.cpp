@@ -472,8 +472,10 @@ private Q_SLOTS:
             }
             std::vector<Json> steps = incident->at("steps");
             std::erase_if(steps, [](const Json& step) { return step.at("kind") == "start"; });
-            const std::size_t previews = steps.back().at("command") == "seglens preview logs" ? 1 : 0;
-            QCOMPARE(steps.at(steps.size() - 1 - previews).at("command").get<std::string>(), "seglens check logs");
+            const std::string gate = steps.back().at("command");
+            QVERIFY2(gate == "seglens check logs" || gate == "seglens preview logs" ||
+                         gate.starts_with("seglens repair logs "),
+                     gate.c_str());
             result = runCli({"check", "logs", "--json"}).json();
         }
         if (!lossAnnounced) {

@@ -35,7 +35,7 @@ bool isPlainStep(const QString& text)
 QStringList instructionsIn(const core::FindingText& text, const core::CheckRow& row)
 {
     QStringList all;
-    for (const char* const each : {text.fix.how, text.fix.ifAlone, text.confirm.text, row.verify.text}) {
+    for (const char* const each : {text.fix.how, text.fix.ifAlone, text.confirm.text}) {
         all << QString::fromUtf8(each);
     }
     for (const core::StepSpec& step : text.steps) {

@@ -147,7 +147,7 @@ private Q_SLOTS:
         std::size_t at = 0;
         for (const std::string& part :
              {incident.value("title", "?"), std::string("The cause"), std::string("<svg class=\"timeline"),
-              std::string(">49–"), std::string("–180<"), std::string("What to do"), std::string("seglens check logs"),
+              std::string(">49–"), std::string("–180<"), std::string("What to do"), std::string("seglens repair logs"),
               std::string("Not checked: "), std::string("<nav>"), std::string("batch-crc-mismatch")}) {
             at = page.find(part, at);
             QVERIFY2(at != std::string::npos, part.c_str());
@@ -177,8 +177,8 @@ private Q_SLOTS:
             std::size_t at = 0;
             for (const char* const part :
                  {"\"lacked 8500 8799\"", merged ? ">≤300 missing<" : ">300 corrupt<", "\"lacked 8700 8799\"",
-                  "\"discardable 8500 8699\"", ">300 at risk<", "8500–8799", merged ? "tar -cf" : "Saved by the repair",
-                  "seglens repair "}) {
+                  "\"discardable 8500 8699\"", ">300 at risk<", "8500–8799",
+                  merged ? "tar -cSf" : "Saved by the repair", "seglens repair "}) {
                 at = page.find(part, at);
                 QVERIFY2(at != std::string::npos, (std::string(name) + part).c_str());
             }

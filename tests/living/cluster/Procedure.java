@@ -50,7 +50,11 @@ final class Procedure {
             Support.say("%s", text);
 
             if (kind.equals("check") || text.startsWith("Check again")) {
-                check = step.get("command").asText(check);
+                // The check gives the same permission as the preview, and the steps for whatever is left.
+                check = step.get("command").asText(check).replaceFirst("^seglens preview", "seglens check");
+                break;
+            }
+            if (text.startsWith("If that says")) {
                 break;
             }
             if (text.contains("start only the brokers that still have their data")) {

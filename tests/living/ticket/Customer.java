@@ -5,23 +5,22 @@ import org.apache.kafka.common.TopicPartition;
 
 /**
  * Follows a report from the top, and knows nothing else. Commands are typed as they are printed. Only what a step asks
- * for in words is done with the rights of an administrator: to stop or start a broker, copy a file or enlarge a volume.
+ * for in words is done with the rights of an administrator: to stop or start a broker, copy a file or change a volume.
  * No broker is started unless a sentence says so.
  */
 final class Customer {
-    // As in the first mail of ticket.md.
+    // As in the mails of ticket.md.
     private static final String COLLECT = Host.AS_BROKER + "sh -s -- /srv/server.properties /srv/logs < seglens-collect";
     private static final String PROGRAM = Host.AS_BROKER + "/srv/seglens/seglens ";
 
     private static final int EXIT_PROBLEMS = 1;
     private static final int EXIT_UNREADABLE = 3;
     private static final int EXIT_REFUSED = 4;
-    private static final Pattern COPY_PROGRAM =
-            Pattern.compile("(?:On ([\\w, -]+): )?Copy the static program seglens .*?(/[\\w/-]+)");
+    private static final Pattern COPY_PROGRAM = Pattern.compile("(/[\\w/-]+)/seglens is the static program");
     private static final Pattern AWAITED = Pattern.compile("If that says \"(.*?)\"");
     private static final Pattern AWAITED_MEANWHILE = Pattern.compile("When that says \"(.*?)\"");
     private static final Pattern OVER_SSH = Pattern.compile("ssh (\\S+) (.*) \\| (.*)");
-    private static final Pattern STOP = Pattern.compile("(?:Stop|When that says \".*\", stop) (.*)");
+    private static final Pattern STOP = Pattern.compile("(?:Stop|When that says \".*\", stop) (?!the group)(.*)");
     private static final Pattern START = Pattern.compile("(?:^Start|: Start|, (?:then |and )?start) (?!no)(.*)");
     private static final Pattern GO_AHEAD = Pattern.compile("(?:Brokers?|Nodes?) ([\\d, and]+) can be started\\.");
     private static final Pattern GOOD_PREVIEW =
@@ -44,6 +43,7 @@ final class Customer {
     final Loss acceptedLoss = new Loss();
     int refusals;
     boolean mayRunProgram = true;
+    String backup; // a folder on the host; null for most customers
     Meanwhile meanwhile = steps -> {};
 
     private final Installation installation;
@@ -141,7 +141,7 @@ final class Customer {
             start(nodesMeantBy(goAhead.group(1), hosts));
         }
         if (mayRunProgram) {
-            bringProgram(PrintedStep.setUpOf(report));
+            bringProgram(report);
         }
         followSteps(steps);
         if (!mayRunProgram) {
@@ -157,11 +157,11 @@ final class Customer {
         followReport(Files.readString(file));
     }
 
-    private void bringProgram(String setUp) throws Exception {
-        for (MatchResult note : COPY_PROGRAM.matcher(setUp).results().toList()) {
+    private void bringProgram(String report) throws Exception {
+        for (MatchResult note : COPY_PROGRAM.matcher(report).results().toList()) {
             Support.say("%s", note.group());
-            for (Host host : note.group(1) == null ? hosts : hostsNamed(List.of(note.group(1).split(", ")))) {
-                host.receive(installation.seglens(), note.group(2));
+            for (Host host : hosts) {
+                host.receive(installation.seglens(), note.group(1));
             }
         }
     }
@@ -171,7 +171,8 @@ final class Customer {
         for (PrintedStep step : steps) {
             boolean isForbidden = !mayRunProgram && step.command().contains("/seglens ");
             isHalted |= isForbidden;
-            boolean isForOthers = step.needsBackup() || (step.isAlternative() && mayRunProgram);
+            boolean isForOthers = (backup == null ? step.needsBackup() : step.isForThoseWithoutBackup())
+                || (step.isAlternative() && mayRunProgram);
             if (isForbidden || isForOthers || (isHalted && !step.makesAttachment())) {
                 continue;
             }
@@ -181,6 +182,7 @@ final class Customer {
 
             Matcher awaited = AWAITED.matcher(step.text());
             isHalted |= awaited.lookingAt() && !lastOutput.replaceAll("\\s+", " ").contains(awaited.group(1) + ".");
+            isHalted |= step.text().contains("The repair must have allowed") && !GOOD_PREVIEW.matcher(lastOutput).find();
             Matcher awaitedMeanwhile = AWAITED_MEANWHILE.matcher(step.text());
             if (awaitedMeanwhile.lookingAt()) {
                 secondTerminal.await(awaitedMeanwhile.group(1));
@@ -274,6 +276,11 @@ final class Customer {
         } else if (sentence.startsWith("Enlarge the volume")) {
             hasChanged = true;
             Support.run("mount", "-o", "remount,size=4g", onlyOne(where).logDir());
+        } else if (sentence.startsWith("If that is gone, mount an empty one")) {
+            hasChanged = true;
+            Path logDir = onlyOne(where).logDir();
+            Files.move(logDir, logDir.resolveSibling("other-volume"));
+            Support.run("install", "-d", "-o", Host.USER, logDir);
         } else if (sentence.startsWith("Copy the new results of all hosts")) {
             for (Host host : hosts) {
                 Path result = host.newestResult();
@@ -287,6 +294,7 @@ final class Customer {
         String command = step.command().replace("HOST:PORT", cluster.bootstrapServers());
         if (command.startsWith("kafka-") && !command.contains(" | ")) { // Kafka's tools work from any host
             String output = type(where.get(0), command).output();
+            hasChanged |= command.contains(" --execute") || command.contains(" --alter");
             Pattern objection = step.text().contains("replicated partition") ? REPLICATED_WITHOUT_LEADER : NO_LEADER;
             isHalted |= step.isConditionFirst() && objection.matcher(output).find();
             return;
@@ -327,7 +335,7 @@ final class Customer {
 
     private void repair(Host host, PrintedStep step) throws Exception {
         Map<Path, Integer> before = host.checksumsOfLogDir();
-        Host.Outcome outcome = host.typeAndConfirm(step.command());
+        Host.Outcome outcome = host.typeAndConfirm(step.command().replace(" COPY", " " + backup));
         System.out.print(outcome.output().indent(12));
         lastOutput = outcome.output();
         if (outcome.exitCode() == EXIT_REFUSED) {

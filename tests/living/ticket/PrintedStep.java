@@ -2,12 +2,12 @@ import java.util.*;
 import java.util.regex.*;
 
 /** A step of a report in Markdown, with one of its commands. `hosts` and `command` are empty if it has none. */
-record PrintedStep(List<String> hosts, String text, String command) {
+record PrintedStep(int number, List<String> hosts, String text, String command) {
     private static final Pattern HOST = Pattern.compile("(?:kafka|controller)-\\d");
     private static final String HOSTS = HOST + "(?:, " + HOST + ")*";
     private static final Pattern ON_HOST = Pattern.compile("On (" + HOST + "): (.*)");
-    private static final Pattern NUMBERED = Pattern.compile("(?s)\\d+[ab]?\\. (.*?)((?:\\s+" + HOSTS + ":)?\\n+ *```.*)?");
-    private static final Pattern COMMAND = Pattern.compile("(?s)(?:(" + HOSTS + "):)?\\n+ *```\\w*\\n(.*?)\\n *```");
+    private static final Pattern NUMBERED = Pattern.compile("(?s)(\\d+)[ab]?\\. ([^\\n]*)(.*)");
+    private static final Pattern COMMAND = Pattern.compile("(?s)\\n+(?: +([^`\\s][^\\n]*)\\n)? *```\\w*\\n(.*?)\\n *```");
     private static final Pattern COLLECTOR_CALL =
             Pattern.compile("(?m)^(\\D.* on " + HOST + ".*)\\n+```\\w*\\n(.*seglens-collect)\\n```");
 
@@ -25,37 +25,39 @@ record PrintedStep(List<String> hosts, String text, String command) {
             if (block.startsWith("#")) {
                 hosts = hostsIn(block);
             } else if (isInSteps && step.matches()) {
-                String text = withoutMarkup(step.group(1));
-                Matcher onHost = ON_HOST.matcher(text);
-                List<String> where = onHost.matches() ? List.of(onHost.group(1)) : hosts;
-                String words = onHost.matches() ? onHost.group(2) : text;
-                if (step.group(2) == null) {
-                    steps.add(new PrintedStep(where, words, ""));
-                    continue;
-                }
-                for (MatchResult each : COMMAND.matcher(step.group(2)).results().toList()) {
-                    // An export offers its replay for when the brokers run again. This customer only keeps the file.
-                    if (each.group(2).strip().startsWith("seglens-replay ")) {
-                        continue;
-                    }
-                    steps.add(new PrintedStep(each.group(1) == null ? where : hostsIn(each.group(1)), words,
-                        each.group(2).stripIndent()));
-                }
+                steps.addAll(partsOf(Integer.parseInt(step.group(1)), hosts, withoutMarkup(step.group(2)), step.group(3)));
             }
         }
         return steps;
     }
 
-    /** What the report says between the heading of the steps and the first of them. */
-    static String setUpOf(String report) {
-        Matcher above = Pattern.compile("(?s)\\n## What (?:remains )?to do.*?\\n(.*?)\\n1a?\\. ").matcher(report);
-        return above.find() ? withoutMarkup(above.group(1)) : "";
+    /** Above a command can stand its hosts, or the words of a further part of the step. */
+    private static List<PrintedStep> partsOf(int number, List<String> hosts, String text, String below) {
+        Matcher onHost = ON_HOST.matcher(text);
+        List<String> where = onHost.matches() ? List.of(onHost.group(1)) : hosts;
+        String words = onHost.matches() ? onHost.group(2) : text;
+
+        List<PrintedStep> parts = new ArrayList<>();
+        for (MatchResult each : COMMAND.matcher(below).results().toList()) {
+            String label = withoutMarkup(Objects.requireNonNullElse(each.group(1), ""));
+            String command = each.group(2).stripIndent();
+            // An export offers its replay for when the brokers run again. This customer only keeps the file.
+            if (command.startsWith("seglens-replay ")) {
+                continue;
+            }
+            if (label.isEmpty() || label.matches(HOSTS + ":")) {
+                parts.add(new PrintedStep(number, label.isEmpty() ? where : hostsIn(label), words, command));
+            } else {
+                parts.add(new PrintedStep(number, label.startsWith("Copy ") ? hostsIn(label) : where, label, command));
+            }
+        }
+        return parts.isEmpty() ? List.of(new PrintedStep(number, where, words, "")) : parts;
     }
 
     /** What stands below the steps, for a customer who may not run Seglens. */
     static List<PrintedStep> collectorCallsOf(String report) {
         return COLLECTOR_CALL.matcher(report).results()
-            .map(call -> new PrintedStep(hostsIn(call.group(1)), withoutMarkup(call.group(1)), call.group(2))).toList();
+            .map(call -> new PrintedStep(0, hostsIn(call.group(1)), withoutMarkup(call.group(1)), call.group(2))).toList();
     }
 
     boolean runsSeglens(String verb) {
@@ -72,7 +74,6 @@ record PrintedStep(List<String> hosts, String text, String command) {
         return text.matches("If you (cannot|may not).*");
     }
 
-    /** No customer here has one. */
     boolean needsBackup() {
         return command.contains(" COPY");
     }
@@ -81,6 +82,10 @@ record PrintedStep(List<String> hosts, String text, String command) {
     boolean isConditionFirst() {
         boolean asksCluster = command.startsWith("kafka-") && text.matches("(?i).*\\bif this (command )?(now )?shows.*");
         return asksCluster || runsSeglens("preview") || (runsSeglens("check") && text.startsWith("Check again"));
+    }
+
+    boolean isForThoseWithoutBackup() {
+        return text.startsWith("If there is no copy");
     }
 
     boolean acceptsLoss() {

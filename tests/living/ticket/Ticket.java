@@ -24,6 +24,14 @@ enum Ticket {
     WRONG_CLUSTER_ID(Layout.COMBINED_HOSTS),
     FLIPPED_BIT(Layout.SINGLE),
     FULL_DISK(Layout.SINGLE),
+    /** To make room, somebody has moved the two oldest .log files to another disk. */
+    FULL_DISK_MOVED_SEGMENTS(Layout.SINGLE),
+    /** Node 1 has got a snapshot of the volume of node 2, and its own is gone. The others run. */
+    SNAPSHOT_OF_ANOTHER_BROKER(Layout.COMBINED_HOSTS),
+    /** A crash has torn a batch that a group had read. */
+    GROUP_BEYOND_END(Layout.SINGLE),
+    /** The same, but the broker has started by itself, and has truncated the log. */
+    GROUP_BEYOND_END_RESTARTED(Layout.SINGLE),
     /** A zeroed page keeps the broker from starting. A second one appears after the copy. */
     NEW_DAMAGE(Layout.SINGLE),
     /** The last batch of each of the four partitions is torn. */
@@ -66,13 +74,22 @@ enum Ticket {
     /** Whether the lost records are gone without a repair, so that no command needs to accept their loss. */
     boolean losesWithoutConsent() {
         return Set.of(TRUNCATED_AT_RESTART, RACK_POWER_CUT, RACK_POWER_CUT_ZOOKEEPER, RESTORED_SNAPSHOT, DISK_WITHOUT_BACKUP,
-            SECOND_DISK_WITHOUT_BACKUP).contains(this);
+            SECOND_DISK_WITHOUT_BACKUP, GROUP_BEYOND_END_RESTARTED).contains(this);
+    }
+
+    boolean fillsDisk() {
+        return this == FULL_DISK || this == FULL_DISK_MOVED_SEGMENTS;
+    }
+
+    boolean leavesGroupBeyondEnd() {
+        return this == GROUP_BEYOND_END || this == GROUP_BEYOND_END_RESTARTED;
     }
 
     int mostSteps() {
         return switch (this) {
             case RACK_POWER_CUT -> 12;
-            case ROT_ON_LEADER -> 8;
+            case ROT_ON_LEADER -> 6;
+            case GROUP_BEYOND_END_RESTARTED -> 2;
             default -> Integer.MAX_VALUE;
         };
     }

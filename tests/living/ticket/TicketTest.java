@@ -85,13 +85,14 @@ record TicketTest(Installation installation, Path home) {
             cluster.restore(healthy.resolve("case"));
             Customer customer = new Customer(installation, cluster, setUpHosts(cluster, () -> trouble.startsAsRoot));
             customer.mayRunProgram = play.mayRunProgram();
+            customer.backup = ticket == Ticket.FULL_DISK_MOVED_SEGMENTS ? Trouble.MOVED_SEGMENTS : null;
             customer.meanwhile = steps -> beforeSteps(ticket, steps, customer, trouble);
             Engineer engineer = new Engineer(installation.seglens(), folder.resolve("engineer"));
             int mails = exchangeMails(play, cluster, customer, engineer, trouble);
             trouble.finishWriting();
 
             // The write that found the disk full was never acknowledged, but may have left a part of its batch.
-            if (ticket == Ticket.FULL_DISK && customer.acceptedLoss.size() > 0) {
+            if (ticket.fillsDisk() && customer.acceptedLoss.size() > 0) {
                 long offsetOfFailedWrite = ledger.of(History.ORDERS).size();
                 trouble.destroyed.add(History.ORDERS, offsetOfFailedWrite, offsetOfFailedWrite);
             }
@@ -101,17 +102,20 @@ record TicketTest(Installation installation, Path home) {
                 Support.require(new Audit(cluster, partition).verify(ledger, destroyed).equals(destroyed),
                     "%s serves records that should have been destroyed", partition);
             }
-            new NamedLoss(engineer.lastReport()).requireExactly(trouble.destroyed, ledger, ticket == Ticket.FULL_DISK);
+            new NamedLoss(engineer.lastReport()).requireExactly(trouble.destroyed, ledger, ticket.fillsDisk());
             Support.require(customer.refusals == (ticket == Ticket.NEW_DAMAGE ? 1 : 0), "%d commands refused",
                 customer.refusals);
             boolean wasOnlyTold = ticket.losesWithoutConsent() && customer.acceptedLoss.size() == 0;
             Support.require(wasOnlyTold || customer.acceptedLoss.equals(trouble.destroyed), "the steps gave up %s instead of %s",
                 customer.acceptedLoss, trouble.destroyed);
+            if (ticket.leavesGroupBeyondEnd()) {
+                trouble.requireGroupGetsNewRecords();
+            }
             Support.say("closed %s after %d mails, with %d of %d records", play, mails,
                 ledger.entries.size() - trouble.destroyed.size(), ledger.entries.size());
         }
 
-        if (ticket == Ticket.FULL_DISK) {
+        if (ticket.fillsDisk()) {
             Support.run("umount", folder.resolve("customer/case/kafka-1/data"));
         }
     }
@@ -133,7 +137,9 @@ record TicketTest(Installation installation, Path home) {
 
     private static void beforeSteps(Ticket ticket, List<PrintedStep> steps, Customer customer, Trouble trouble)
             throws Exception {
-        Support.require(steps.size() <= ticket.mostSteps(), "%d steps", steps.size());
+        int count = steps.stream().mapToInt(PrintedStep::number).max().orElse(0);
+        Support.say("the report has %d steps", count);
+        Support.require(count <= ticket.mostSteps(), "%d steps", count);
 
         Thread.sleep(1000); // the collector names its archives by the second
         boolean acceptsLoss = steps.stream().anyMatch(PrintedStep::acceptsLoss);

@@ -14,6 +14,7 @@ final class Trouble implements AutoCloseable {
         new TopicPartition("prices", 0), new TopicPartition("stock", 0));
     static final TopicPartition UNREPLICATED = new TopicPartition("single", 0); // only some tickets create it
     static final int NODE = 1;
+    static final String MOVED_SEGMENTS = "/var/tmp/moved"; // as the host sees it
     private static final int PAGE_BYTES = 4096;
     // A segment has 40 batches, and the healthy log 130.
     private static final int BATCH_IN_FIRST_SEGMENT = 20;
@@ -119,6 +120,17 @@ final class Trouble implements AutoCloseable {
                 cluster.start(cluster.layout.metadataNodes);
             }
             case FULL_DISK -> fillDisk();
+            case FULL_DISK_MOVED_SEGMENTS -> {
+                fillDisk();
+                Path folder = Files.createDirectory(cluster.host(NODE).resolve("var-tmp/moved"));
+                Support.run("mv", batches.get(BATCH_IN_FIRST_SEGMENT).segment(), batch.segment(), folder);
+            }
+            case SNAPSHOT_OF_ANOTHER_BROKER -> attachSnapshotOfNode2();
+            case GROUP_BEYOND_END -> tearBatchThatGroupHasRead();
+            case GROUP_BEYOND_END_RESTARTED -> {
+                tearBatchThatGroupHasRead();
+                cluster.start(List.of(NODE));
+            }
             case NEW_DAMAGE -> {
                 zeroPageAt(batch);
                 Files.delete(indexOf(batches.get(BATCH_IN_FIRST_SEGMENT))); // so startup reads the later segments
@@ -155,6 +167,23 @@ final class Trouble implements AutoCloseable {
         Support.say("the broker has acknowledged %d records by now", ledger.entries.size());
     }
 
+    /** There are more new records than lost ones, so a group that was not reset would skip some, and notice nothing. */
+    void requireGroupGetsNewRecords() throws Exception {
+        int firstNew = ledger.entries.size();
+        writeMore();
+        Set<String> awaited = new HashSet<>();
+        ledger.entries.subList(firstNew, ledger.entries.size()).forEach(each -> awaited.add(Ledger.key(each.number())));
+
+        long end = ledger.entries.get(ledger.entries.size() - 1).offset() + 1;
+        try (var consumer = consumerOfGroup(History.ORDERS)) {
+            Support.waitFor("the group to read the new records", () -> {
+                consumer.poll(Duration.ofSeconds(1)).forEach(record -> awaited.remove(record.key()));
+                return consumer.position(History.ORDERS) == end;
+            });
+        }
+        Support.require(awaited.isEmpty(), "the group has skipped %d new records", awaited.size());
+    }
+
     private void writeRecord(Producer<String, String> producer) throws Exception {
         int number = ledger.entries.size();
         var record = new ProducerRecord<>(History.ORDERS.topic(), Ledger.key(number), Ledger.value(History.ORDERS, number));
@@ -182,6 +211,23 @@ final class Trouble implements AutoCloseable {
         destroyed.add(UNREPLICATED, firstLost, ledger.of(UNREPLICATED).size() - 1);
     }
 
+    private void attachSnapshotOfNode2() throws Exception {
+        cluster.start(cluster.layout.brokers());
+        cluster.waitInSync(PARTITIONS);
+        Path snapshot = cluster.home.resolve("snapshot");
+        cluster.copyAsIfKilled(snapshot);
+        killAndFailOver();
+        Support.copy(snapshot.resolve(cluster.files().relativize(cluster.logDir(2))), logDir);
+        startInVain();
+    }
+
+    private void tearBatchThatGroupHasRead() throws Exception {
+        writeAndCheckpoint(3);
+        consumeAll(History.ORDERS);
+        cluster.kill(NODE);
+        tearTail(History.ORDERS);
+    }
+
     private void startWithUnreplicatedPartition() throws Exception {
         cluster.start(cluster.layout.brokers());
         new History(cluster).create(UNREPLICATED, List.of(NODE), Map.of("min.insync.replicas", "1"));
@@ -201,16 +247,21 @@ final class Trouble implements AutoCloseable {
 
     /** Unlike an administrator's, a consumer's commit has a leader epoch, and proves that the records were there. */
     private void consumeAll(TopicPartition partition) throws InterruptedException {
-        Map<String, Object> settings = cluster.clientSettings();
-        settings.putAll(Map.of("group.id", "billing", "auto.offset.reset", "earliest"));
-        try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
-            consumer.assign(List.of(partition));
+        try (var consumer = consumerOfGroup(partition)) {
             Support.waitFor("the group to read " + partition, () -> {
                 consumer.poll(Duration.ofSeconds(1));
                 return consumer.position(partition) == ledger.of(partition).size();
             });
             consumer.commitSync();
         }
+    }
+
+    private KafkaConsumer<String, String> consumerOfGroup(TopicPartition partition) {
+        Map<String, Object> settings = cluster.clientSettings();
+        settings.putAll(Map.of("group.id", "billing", "auto.offset.reset", "earliest"));
+        var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
+        consumer.assign(List.of(partition));
+        return consumer;
     }
 
     private void killAndFailOver() throws Exception {
@@ -229,8 +280,13 @@ final class Trouble implements AutoCloseable {
         Files.write(file, new byte[(int) Files.size(file)]);
     }
 
-    /** Adds batches to each partition, and kills node 1 once its checkpoint has them. None of them is flushed. */
     private void writeAndCrash(int batchCount) throws Exception {
+        writeAndCheckpoint(batchCount);
+        cluster.kill(NODE);
+    }
+
+    /** Adds batches to each partition, and waits until the checkpoint of node 1 has them. None of them is flushed. */
+    private void writeAndCheckpoint(int batchCount) throws Exception {
         cluster.start(cluster.layout.brokers());
         cluster.waitInSync(PARTITIONS);
         History history = new History(cluster);
@@ -246,7 +302,6 @@ final class Trouble implements AutoCloseable {
             String line = partition.topic() + " 0 " + ledger.of(partition).size();
             Support.waitFor("the checkpoint", () -> Files.readAllLines(checkpoint).contains(line));
         }
-        cluster.kill(NODE);
     }
 
     /** Returns the batch that has this many after it, and counts it as destroyed. */
@@ -260,10 +315,14 @@ final class Trouble implements AutoCloseable {
     private void tearTails() throws Exception {
         writeAndCrash(3);
         for (TopicPartition partition : PARTITIONS) {
-            Batch last = doomedBatchOf(partition, 0);
-            try (RandomAccessFile file = new RandomAccessFile(last.segment().toFile(), "rw")) {
-                file.setLength(last.position() + last.size() / 2);
-            }
+            tearTail(partition);
+        }
+    }
+
+    private void tearTail(TopicPartition partition) throws IOException {
+        Batch last = doomedBatchOf(partition, 0);
+        try (RandomAccessFile file = new RandomAccessFile(last.segment().toFile(), "rw")) {
+            file.setLength(last.position() + last.size() / 2);
         }
     }
 

@@ -94,6 +94,15 @@ private Q_SLOTS:
         QCOMPARE(std::ranges::count(strip.parts, core::OffsetSpan{{554}, {1178}}, &ui::StripPart::offsets), 1);
     }
 
+    void aHealthyCompactedTopicHasNoSteps()
+    {
+        const std::string name = "compaction-removed-events";
+        bench_->open(QString::fromStdString(test::fixture("account/" + name) + '/' + name));
+
+        QVERIFY2(textsIn(page()).contains(u"ompaction"_s), qPrintable(textsIn(page())));
+        QVERIFY(shown(u"overview.steps"_s) == nullptr);
+    }
+
     void theProblemsHaveRowsAndTheirRepairsOneStep()
     {
         // Three changed bytes in the first batch of segment 554, besides the demo's wrong index in segment 1700.

@@ -121,7 +121,10 @@ Result<ReplicaCopies> copiesByPartition(const RepairTarget& target, const Repair
         // A copy of the wrong partition is noticed later, by the restore or by wrongCopyAmong().
         const bool isOneForOne = target.dirs.size() == 1 && found.size() == 1;
         for (ReplicaCopy& copy : found) {
-            const std::string partition = isOneForOne ? target.dirs.front() : copy.files.dir;
+            std::string partition = isOneForOne ? target.dirs.front() : copy.files.dir;
+            if (found.size() == 1 && request.partitions.size() == 1 && !parsePartitionDirName(partition)) {
+                partition = *request.partitions.begin();
+            }
             copies[partition].push_back(std::move(copy));
         }
     }

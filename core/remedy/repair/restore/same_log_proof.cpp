@@ -4,6 +4,7 @@
 //   2. The last batch that both have intact is identical.
 //   3. The source has the same partition name and topic ID, and the same leader epochs as far as they can be compared.
 //   4. The source has the same partition name, and the target has neither a batch nor a topic ID.
+//   5. Only .log files were moved away, and the time indexes that they have left in the target fit the source's.
 //
 // `target` is a view of the whole survey: state() and needs() are the target's, and stateOf(), runsOf() and dirOf()
 // give any replica by its index.
@@ -13,6 +14,8 @@
 #include <algorithm>
 
 #include "core/diagnosis/replica_states/epoch_history.h"
+#include "core/format/file_name.h"
+#include "core/format/index.h"
 #include "core/remedy/repair/repair_work.h"
 
 namespace core {
@@ -170,6 +173,35 @@ std::optional<Text> proofByNameAndTopicId(const RestoreTarget& target, std::size
     return std::nullopt;
 }
 
+/// Whether the target has a time index of this segment, whose last entry names a batch of the source and its time.
+bool fitsIndexLeftBehind(const RestoreTarget& target, std::size_t source, Offset segment, const PieceLocator& locator)
+{
+    const TimeIndexView index(openFileOrEmpty(target.dirOf(target.index), segmentFileName(segment, ".timeindex")),
+                              segment);
+    const std::size_t entries = index.entries();
+    if (entries == 0) {
+        return false;
+    }
+
+    const TimeEntry last = index.at(entries - 1);
+    return std::ranges::any_of(target.runsOf(source), [&](const BatchRun& run) {
+        return run.segment == segment && run.offsets.from <= last.offset && last.offset < run.offsets.to &&
+               locator.batchFrom({source, run}, last.offset).maxTimestamp == last.timestamp;
+    });
+}
+
+/// Proof 5. One folder can have got the files of several partitions, so each segment must fit.
+std::optional<Text> proofByIndexesLeftBehind(const RestoreTarget& target, std::size_t source,
+                                             const PieceLocator& locator)
+{
+    const std::vector<Segment>& segments = target.dirOf(source).segments;
+    const auto fits = [&](const Segment& each) { return fitsIndexLeftBehind(target, source, each.base, locator); };
+    if (segments.empty() || !std::ranges::all_of(segments, fits)) {
+        return std::nullopt;
+    }
+    return sentence(TR("The source matches this replica: its segments fit the time indexes that are still here."));
+}
+
 } // namespace
 
 Text proveSameLog(const RestoreTarget& target, std::size_t source, const PieceLocator& locator)
@@ -189,6 +221,9 @@ Text proveSameLog(const RestoreTarget& target, std::size_t source, const PieceLo
         return *proof;
     }
     if (const std::optional<Text> proof = proofByNameAndTopicId(target, source)) {
+        return *proof;
+    }
+    if (const std::optional<Text> proof = proofByIndexesLeftBehind(target, source, locator)) {
         return *proof;
     }
     refuse(sentence(TR("Nothing proves that %1 is a copy of this log. Add a segment that overlaps an "

@@ -299,6 +299,13 @@ Command CaseCommands::checkOf(const std::set<std::string>& partitions) const
                               settingWords(afterUpgrade(given.settings)) + backupWords());
 }
 
+Command CaseCommands::fullCheck() const
+{
+    AssessOptions decoding = options_;
+    decoding.depth = Depth::Decode;
+    return CaseCommands(case_, decoding).check();
+}
+
 Command CaseCommands::preview() const
 {
     if (!case_.hasData()) {

@@ -56,6 +56,8 @@ public:
     Command checkOf(const std::set<std::string>& partitions) const;
     /// Returns the `seglens preview` of the same brokers. For a partition or a file, it is that of its log directory.
     Command preview() const;
+    /// Like check(), but at the default depth.
+    Command fullCheck() const;
     /// Returns a request to repair all findings, with the options of the case. The caller narrows it down.
     RepairRequest request() const;
     /// Returns the `seglens repair` that makes this request.

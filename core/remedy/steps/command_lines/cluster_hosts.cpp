@@ -104,7 +104,9 @@ Action mergeAction(std::span<const ClusterHost> hosts, const std::string& extens
     Command merge = host.placed(Command("seglens report --from *%1", {word::value(extension)}));
     merge.user = Command::User::Anyone;
     merge.place.backupFolder.clear();
-    return withCommand(host.action(StepSpec::Check, act::kMergeResults, {}), std::move(merge));
+    Action action = host.action(StepSpec::Check, act::kMergeResults.with({arg::path(host.label)}), {});
+    action.mergesResults = true;
+    return withCommand(std::move(action), std::move(merge));
 }
 
 Action previewAction(const ClusterHost& host)

@@ -7,7 +7,6 @@
 
 #include <algorithm>
 
-#include "core/case/origin_commands.h"
 #include "core/diagnosis/answer_types/repair_command.h"
 #include "core/diagnosis/replicas/replica_phrases.h"
 #include "core/io/path.h"
@@ -20,21 +19,11 @@ namespace core {
 
 namespace {
 
-std::string fileOfLeaders(const ClusterHost& host)
+/// Pipes the current leaders of all partitions into a command of Seglens.
+Command withLeaders(Command reader, const ClusterHosts& hosts)
 {
-    return host.hasOrigin ? joinPath(workFolderOnHost(host.origin), "topics.txt") : "topics.txt";
-}
-
-/// The broker's user may have no access to the typist's folder, so it writes the file itself.
-Action saveLeadersOn(const ClusterHost& host, const ClusterHosts& hosts)
-{
-    Command describe = describeTopicsCommand(hosts);
-    describe.outputFile = fileOfLeaders(host);
-    if (host.hasOrigin && !host.origin.inContainer) {
-        describe.add("| %1", {word::quoted(render(host.placed(Command("tee %1", {word::path(describe.outputFile)}))))});
-        describe.outputFile = "/dev/null";
-    }
-    return withCommand(host.action(StepSpec::Check, act::kSaveLeaders, {}), std::move(describe));
+    reader.input = std::make_shared<const Command>(describeTopicsCommand(hosts));
+    return reader.add("-");
 }
 
 /// `actions` has one for each host. Hosts that are set up alike share one, whose result is named by the shell. A merge
@@ -69,18 +58,17 @@ Actions writingResultFiles(Actions actions, const ClusterHosts& hosts, const std
     return shared;
 }
 
-Actions previewBesideLeaders(const ClusterHost& host, const ClusterHosts& hosts, const std::set<std::string>& repaired)
+Action previewBesideLeaders(const ClusterHost& host, const ClusterHosts& hosts, const std::set<std::string>& repaired)
 {
-    const Action preview = previewAction(host);
+    Action preview = previewAction(host);
     if (host.peers == ClusterHost::Peers::None) {
-        return {preview};
+        return preview;
     }
-    Command command = commandOfStep(preview);
-    command.add("%1", {word::path(fileOfLeaders(host))});
+    Command command = withLeaders(commandOfStep(preview), hosts);
     for (const std::string& partition : repaired) {
         command.add("--repaired %1", {word::value(partition)});
     }
-    return {saveLeadersOn(host, hosts), withCommand(preview, std::move(command))};
+    return withCommand(std::move(preview), std::move(command));
 }
 
 /// `otherwise` follows the condition. A plain start has that itself, and any other leaves it to the last gate.
@@ -197,8 +185,7 @@ Actions resultsForStart(const ClusterHosts& hosts, const std::set<std::string>& 
     for (const ClusterHost& host : hosts.all) {
         Command check = host.onAllFiles(Command("seglens check"));
         if (asksForLeaders) {
-            addForHost(all, saveLeadersOn(host, hosts));
-            check.add("%1", {word::path(fileOfLeaders(host))});
+            check = withLeaders(check, hosts);
         } else if (usesSavedLeaders) {
             check.add("- < topics.txt");
         }
@@ -214,7 +201,7 @@ Start startByRepairedFiles(Action start, const ClusterHosts& hosts, const std::s
     const auto stopped = std::ranges::find(hosts.all, false, &ClusterHost::isRunning);
     const bool isOneStopped = std::ranges::count(hosts.all, false, &ClusterHost::isRunning) == 1;
     if (isOneStopped && stopped->peers != ClusterHost::Peers::MustBeCompared) {
-        return startBehindGates(std::move(start), previewBesideLeaders(*stopped, hosts, repaired),
+        return startBehindGates(std::move(start), {previewBesideLeaders(*stopped, hosts, repaired)},
                                 caveat::kIfPreviewObjects);
     }
 
@@ -243,8 +230,9 @@ Actions closingResults(const ClusterHosts& hosts, const Procedure& procedure)
 
     Actions closing = writingResultFiles(std::move(results), hosts, extensionOfClosingResult(hosts.closingNumber));
     if (hosts.endsWithMerge) {
-        closing.push_back(withCommand({.what = act::kMergeAllResults, .kind = StepSpec::Check, .needsCluster = true},
-                                      Command("seglens report --from *.jsonl")));
+        closing.push_back(withCommand(
+            {.what = act::kMergeAllResults, .kind = StepSpec::Check, .needsCluster = true, .mergesResults = true},
+            Command("seglens report --from *.jsonl")));
     }
     return closing;
 }

@@ -64,8 +64,9 @@ Action fetchAction(const CopyFromDonor& copy, const ClusterHost& donor, const Cl
 
     // The broker's user rarely has a login, so the administrator connects, and tar runs as that user on both sides.
     // The segments of an earlier copy must not mix with these.
-    const std::string pack =
-        render(donor.placed(Command("tar -cf - -C %1 %2", {word::path(copy.logDir), word::paths(names)})));
+    // A running broker's indexes are mostly holes, which -S leaves out. The BusyBox of Kafka's image lacks that option.
+    const char* const tar = donor.origin.inContainer ? "tar -cf - -C %1 %2" : "tar -cSf - -C %1 %2";
+    const std::string pack = render(donor.placed(Command(tar, {word::path(copy.logDir), word::paths(names)})));
     const std::string unpack = render(receiver.placed(
         Command("rm -rf %1 && mkdir -p %1 && tar -xf - -C %1", {word::path(folderOfCopy(copy, donor, receiver))})));
 

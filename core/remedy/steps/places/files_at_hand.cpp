@@ -128,8 +128,7 @@ const SlottedAction* firstToNeedRunningBroker(const SlottedActions& actions, con
 
 } // namespace
 
-Procedure procedureAtHand(const CaseFacts& ofCase, const AssessOptions& options, const SlottedActions& actions,
-                          std::vector<StepBroker> places)
+Procedure procedureAtHand(const CaseFacts& ofCase, const SlottedActions& actions, std::vector<StepBroker> places)
 {
     if (!ofCase.subject().peerCopies().empty()) {
         return plainProcedureAtHand(ofCase, actions, std::move(places));
@@ -143,6 +142,7 @@ Procedure procedureAtHand(const CaseFacts& ofCase, const AssessOptions& options,
         place.proof.previewsInPlaceOfCheck = checksAfterStart;
     }
 
+    const bool namesPartitions = !actions.empty() && mustNamePartitions(ofCase.subject(), ofCase.assessment());
     Procedure procedure{.places = std::move(places)};
     const SlottedAction* const needsBroker = firstToNeedRunningBroker(actions, ofCase);
     for (const SlottedAction& each : actions) {
@@ -153,8 +153,7 @@ Procedure procedureAtHand(const CaseFacts& ofCase, const AssessOptions& options,
         }
 
         if (each.slot == Slot::Repair && action.repair != nullptr) {
-            // After --partition, nobody has seen the rest, so a repair leaves it alone unless a root file needs it.
-            for (const Action& repair : narrowedRepair(action, ofCase, isLarge || !options.partitions.empty())) {
+            for (const Action& repair : narrowedRepair(action, ofCase, namesPartitions)) {
                 addToSlot(procedure, each.slot,
                           isLarge ? withoutNeedlessDecoding(repair, ofCase.assessment()) : repair);
             }

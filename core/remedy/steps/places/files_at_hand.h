@@ -6,8 +6,7 @@
 
 namespace core {
 
-Procedure procedureAtHand(const CaseFacts& ofCase, const AssessOptions& options, const SlottedActions& actions,
-                          std::vector<StepBroker> places);
+Procedure procedureAtHand(const CaseFacts& ofCase, const SlottedActions& actions, std::vector<StepBroker> places);
 
 /// The same with the commands as they are, for a note or beside fetched copies.
 Procedure plainProcedureAtHand(const CaseFacts& ofCase, const SlottedActions& actions, std::vector<StepBroker> places);

@@ -174,9 +174,10 @@ Actions requestBeforeStart(const CaseFacts& ofCase, const Actions& done, std::sp
 
 Actions closingRequest(const CaseFacts& ofCase, const Actions& done, std::span<const StepBroker> places)
 {
-    // After mere advice, a new check would only give the same answer.
+    // After mere advice, a new check would only give the same answer. Kafka's tools say themselves what they have done.
     const auto changesSomething = [](const Action& step) {
-        return !step.command.empty() || step.startsBroker || step.changesLogDir;
+        const bool worksOnHost = !step.command.empty() && commandOfStep(step).tool != Command::Tool::Kafka;
+        return worksOnHost || step.startsBroker || step.changesLogDir;
     };
     if (std::ranges::none_of(done, changesSomething) && ofCase.assessment().requests.empty()) {
         return {};

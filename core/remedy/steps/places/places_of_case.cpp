@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/case/known_copies.h"
 #include "core/diagnosis/catalogue/adoption_rows.h"
 #include "core/diagnosis/permission/judge_start.h"
 #include "core/diagnosis/replica_survey/replica_survey.h"
@@ -143,6 +144,14 @@ void addStartProofs(std::span<StepBroker> brokers, const CaseFacts& ofCase, cons
             proof.preview.caveats.emplace_back(caveat::kLoggedFailureStays);
         }
         proof.previewsAfterRepair = isForOrigin && !reliesOnLeader(ofCase, i);
+
+        // The repair of a copy only says that it proves nothing, and that of a part sends the user to the preview.
+        const auto isWholeOriginal = [&](std::size_t logDir) {
+            const CaseLogDir& files = subject.logDirs()[logDir];
+            return isForOrigin || (!files.onlyDirs() && !isKnownCopy(files));
+        };
+        const Broker& broker = subject.brokers()[i];
+        proof.isToldByRepair = broker.rootFiles && std::ranges::all_of(broker.logDirs, isWholeOriginal);
 
         // The steps for a lone partition end with the preview, which says what else it needs.
         proof.previewSeesPeers = !isForOrigin;

@@ -134,7 +134,8 @@ std::set<std::size_t> problemsAwaitingFiles(const CaseFacts& ofCase, const Actio
 
     std::set<std::size_t> waiting;
     for (const CaseIncident& incident : assessment.incidents) {
-        if (std::ranges::any_of(incident.findings, holdsBackFinding)) {
+        const bool wasOnlyGlancedAt = IncidentFacts(ofCase, incident.index, {}).lacksRecordsAtGlance();
+        if (wasOnlyGlancedAt || std::ranges::any_of(incident.findings, holdsBackFinding)) {
             waiting.insert(incident.index);
         }
     }

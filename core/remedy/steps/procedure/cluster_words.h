@@ -41,11 +41,10 @@ inline constexpr Saying kReturnOwnership{TR("Give the files back to the broker's
 inline constexpr Saying kExportFromHost{
     TR("Export the records of %1 that are readable, but unverified, so that seglens-replay can produce "
        "them again. A warning about corrupt data is expected.")};
-inline constexpr Saying kSaveLeaders{TR("Save the current leaders of all partitions.")};
 inline constexpr Saying kCopyLeadersToHosts{
     TR("Copy the saved description of the topics to each host, as topics.txt.")};
 inline constexpr Saying kWriteResultForStart{TR("Write a new result.")};
-inline constexpr Saying kMergeResults{TR("Copy the new results of all hosts to this one, and merge them.")};
+inline constexpr Saying kMergeResults{TR("Copy the new results of all hosts to %1, and merge them there.")};
 inline constexpr Saying kMergeAllResults{
     TR("Copy the new results into the folder with all earlier ones, and merge them all. Only the "
        "earlier results show every loss.")};

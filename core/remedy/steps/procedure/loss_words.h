@@ -52,6 +52,8 @@ namespace core::caveat {
 
 /// On the advice for the first of several partitions that lack records. One start can discard them all.
 inline constexpr Saying kSameForOthers{TR("Do the same for %1.")};
+inline constexpr Saying kMovedFilesAreCopy{
+    TR("If the .log files were moved away, their folder is that copy. Do not move them back by hand.")};
 inline constexpr Saying kRecordsAreSetAside{TR("%1 has records of %2. To put it back, rename it to %3.")};
 /// The controller knows a replica by the ID of its disk, and learns of the new disk only after the first startup.
 inline constexpr Saying kLeaderMayNeedRestart{TR("If they have no leader after the startup, restart the broker once.")};

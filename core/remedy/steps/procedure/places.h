@@ -22,6 +22,7 @@ struct StartProof {
     bool previewSeesPeers = false;       // so that its answer is the whole permission
     bool previewsAfterRepair = false;    // even if the simulated start is safe
     bool previewsInPlaceOfCheck = false; // likewise, because nothing else looks at the result
+    bool isToldByRepair = false;         // a repair of its files ends with the answer of that preview
 };
 
 struct StepBroker {

@@ -1,13 +1,11 @@
 // A step's text is the wordsOf() of its action, or the advice that the action quotes. The caveats follow in the same
 // text while that stays plain, and otherwise in the step's note. A start becomes the actions that state its condition
-// (start_words.h). What the commands need is no step, and is said once above them. A check of large logs
-// for which a stopped broker waits only walks them.
+// (start_words.h). Each step has the meanings of its command's placeholders. A check of large logs for which a stopped
+// broker waits only walks them.
 
 #include "core/remedy/steps/procedure/render.h"
 
 #include <algorithm>
-#include <fmt/format.h>
-#include <map>
 #include <set>
 
 #include "core/base/pieces.h"
@@ -77,17 +75,6 @@ public:
         if (procedure.hasLargeLogs) {
             walkBetweenStopAndStart(actions_, procedure.places);
         }
-
-        for (const Action& action : actions_) {
-            const Command& command = commandOfStep(action);
-            hasSeveralHosts_ = hasSeveralHosts_ || action.host != actions_.front().host;
-            if (needsProgramBrought(command)) {
-                for (const std::string_view host : piecesOf(action.host, ",")) {
-                    hostsOfProgram_[{command.place.program, command.place.user}].emplace(
-                        host.substr(host.starts_with(' ') ? 1 : 0));
-                }
-            }
-        }
     }
 
     std::vector<Step> steps() const
@@ -125,19 +112,13 @@ private:
         if (action.what.is<act::Stop>() && step.text == action.what.words(wording) && step.note.empty()) {
             step.inHeading = conditionOfKeepingStopped(wording);
         }
-        if (action.what.is<act::CheckAndStart>() && action.caveats.empty() && followsWholeRepair(action)) {
-            if (const Text words = startByPermissionOfRepair(wording); !words.empty()) {
-                step.withoutCheck = std::make_shared<const Step>(
-                    Action{.advice = words, .kind = StepSpec::Start, .startsBroker = true, .brokers = action.brokers});
-            }
-        }
 
         const Command& command = commandOfStep(action);
         if (command.place.kind == CommandPlace::Kind::Container && command.user == Command::User::Root) {
             addCaveatTo(step, sentence(TR("For this command only, run the helper container as root.")));
         }
         setCommand(step, withAccess(command, accessFor(action)));
-        step.setUp = setUpFor(commandOfStep(step));
+        step.setUp = notesOnCommand(commandOfStep(step));
         for (const Command& replay : replayCommandsOf(action)) {
             step.replays.push_back(render(withAccess(replay, procedure_.access)));
         }
@@ -155,50 +136,9 @@ private:
         return access;
     }
 
-    /// Only a repair of all the files proves a start, and no restore from a copy that the user chooses instead.
-    bool followsWholeRepair(const Action& action) const
-    {
-        if (&action == actions_.data() || procedure_.isForOrigin ||
-            std::ranges::count(actions_, StepRole::OffersLoss, &Action::role) > 0) {
-            return false;
-        }
-        const Action& before = *std::prev(&action);
-        const auto hasOption = [&before](const char* option) {
-            return before.command.find(option) != std::string::npos;
-        };
-        return before.rehearsed && commandOfStep(before).isSeglens("repair") && !hasOption(" --partition ") &&
-               !hasOption(" --replica ");
-    }
-
-    std::vector<Text> setUpFor(const Command& command) const
-    {
-        const bool isForHost = procedure_.isForOrigin || command.place.kind != CommandPlace::Kind::ThisMachine;
-        if (!isForHost) {
-            return notesOnAccess(command);
-        }
-
-        std::vector<Text> notes = notesOnCommand(command);
-        if (needsProgramBrought(command)) {
-            notes.insert(notes.begin(), programNote(command.place));
-        }
-        return notes;
-    }
-
-    Text programNote(const CommandPlace& place) const
-    {
-        const auto hosts = hostsOfProgram_.find({place.program, place.user});
-        if (!hasSeveralHosts_ || hosts == hostsOfProgram_.end()) {
-            return bringProgramText(place);
-        }
-        return sentence(TR("On %1: %2"),
-                        {arg::path(fmt::format("{}", fmt::join(hosts->second, ", "))), bringProgramText(place)});
-    }
-
     const Procedure& procedure_;
     Addressee addressee_;
     Actions actions_;
-    std::map<std::pair<std::string, std::string>, std::set<std::string>> hostsOfProgram_; // by its path and user
-    bool hasSeveralHosts_ = false;
 };
 
 /// A problem that ends by itself has no steps, not even the checks of the others.
@@ -235,9 +175,6 @@ void setSteps(Assessment& assessment, const Procedure& procedure, Addressee addr
     assessment.stepsAreForOrigin = procedure.isForOrigin;
     const std::vector<std::size_t> checked = problemsWithWork(assessment.steps, problems);
     for (Step& step : assessment.steps) {
-        if (!assessment.onlyCopyNote.empty()) { // the repair of a copy says that it proves no start
-            step.withoutCheck = nullptr;
-        }
         if (step.incidents.empty()) {
             step.incidents = step.kind == StepSpec::Check ? checked : problems;
         }

@@ -23,6 +23,9 @@ struct AwaitedPermission {
     Actions gates; // previews, or what leads to a merge; empty if the files to preview are unknown
 };
 
+/// The repair before the start judges the files as it leaves them, and the user waits for those words from it.
+struct AwaitedRepair {};
+
 /// The peers are shown to be safe, and a preview on each host, which cannot see them, settles its own startup.
 struct AwaitedOwnStartup {
     Actions gates;
@@ -30,8 +33,9 @@ struct AwaitedOwnStartup {
 
 /// The peers are unknown. A broker that is not elected harms none, so the user sees to it that others lead.
 struct OthersLead {
-    Actions gates;           // previews; empty if the own startup is shown to be safe
-    BrokerIndexes free = {}; // those of the started brokers that need no other leader
+    Actions gates;             // previews; empty if the simulation or the repair shows the own startup
+    BrokerIndexes free = {};   // those of the started brokers that need no other leader
+    bool awaitsRepair = false; // which says whether the own files will load
 };
 
 /// There is no proof. The action's own words must say what the start costs, and leave it to the user.
@@ -39,7 +43,8 @@ struct UsersDecision {};
 
 class Start {
 public:
-    using Basis = std::variant<ShownSafe, AwaitedPermission, AwaitedOwnStartup, OthersLead, UsersDecision>;
+    using Basis =
+        std::variant<ShownSafe, AwaitedPermission, AwaitedRepair, AwaitedOwnStartup, OthersLead, UsersDecision>;
 
     /// Action::brokers are started. An action without `what` and `advice` is a plain start, such as "Start broker 2."
     Start(Action action, Basis basis);

@@ -36,12 +36,6 @@ Text awaitedSentence(const BrokerIndexes& started, std::span<const StepBroker> p
     return permissionHeadline(awaited);
 }
 
-Text startOnceItIsSaid(const Text& awaited, bool isOne)
-{
-    return sentence(isOne ? TR("If that says \"%1\", start it.") : TR("If that says \"%1\", start them."),
-                    {arg::clause(awaited)});
-}
-
 /// Has one function for each basis.
 class StartSpeller {
 public:
@@ -71,6 +65,8 @@ public:
             addStart();
         }
     }
+
+    void operator()(const AwaitedRepair& /*basis*/) { allowExportedTails(addStartSaying(startIfPermitted())); }
 
     void operator()(const AwaitedOwnStartup& /*basis*/)
     {
@@ -106,6 +102,9 @@ public:
         }
         addStartSaying(sentence(words, {wording_.names(waiting)})).brokers = waiting;
         addWayWithoutLeaders(basis);
+        if (basis.awaitsRepair) {
+            addFirstCaveat(actions_.back(), caveat::kRepairMustAllowStart.text);
+        }
     }
 
 private:
@@ -149,13 +148,14 @@ private:
     Text startIfPermitted() const
     {
         const bool isOne = start_.brokers.size() <= 1;
-        const bool followsPreview = commandOfStep(actions_.back()).isSeglens("preview");
+        const bool followsPreview = !actions_.empty() && commandOfStep(actions_.back()).isSeglens("preview");
         const Text awaited = isOne || !followsPreview ? awaitedSentence(start_.brokers, wording_.places) : Text();
         if (awaited.empty()) {
             return sentence(isOne ? TR("If that says \"can be started\", start the broker.")
                                   : TR("If that says \"can be started\" of all stopped brokers, start them."));
         }
-        return startOnceItIsSaid(awaited, isOne);
+        return sentence(isOne ? TR("If that says \"%1\", start it.") : TR("If that says \"%1\", start them."),
+                        {arg::clause(awaited)});
     }
 
     /// A broker with a diverged tail never gets the words "can be started". This quotes permission_words.cpp.
@@ -227,12 +227,6 @@ Actions spelledOut(const Start& start, std::span<const StepBroker> places)
     StartSpeller speller(start, places);
     std::visit(speller, start.basis());
     return std::move(speller).take();
-}
-
-Text startByPermissionOfRepair(const Wording& wording)
-{
-    const Text awaited = awaitedSentence(wording.action.brokers, wording.places);
-    return awaited.empty() ? Text() : startOnceItIsSaid(awaited, wording.action.brokers.size() == 1);
 }
 
 Text act::wordsOf(const CheckAndStart& /*start*/, const Wording& wording)

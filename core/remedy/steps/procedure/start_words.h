@@ -9,10 +9,6 @@ namespace core {
 /// Returns the gates of the start, its condition and the start itself, as one action for each step.
 Actions spelledOut(const Start& start, std::span<const StepBroker> places);
 
-/// Words an act::CheckAndStart without its check, after a repair that ends with the permission. Empty if a node ID is
-/// unknown.
-Text startByPermissionOfRepair(const Wording& wording);
-
 // Each starts Action::brokers.
 namespace act {
 
@@ -47,7 +43,9 @@ inline constexpr Saying kSkipOnlyStart{TR("Otherwise skip only the start.")};
 inline constexpr Saying kSkipStartAfterFailedRepair{
     TR("Without that, or after a failed or declined repair, skip only the start.")};
 
-/// It quotes permission_words.cpp, since a host alone can prove no more than that.
+// These quote permission_words.cpp, since a host alone can prove no more than that.
+inline constexpr Saying kRepairMustAllowStart{
+    TR("The repair must have allowed the start, or said \"own files will load\".")};
 inline constexpr Saying kOwnFilesMustLoad{TR("Go on only if it allows the start or says \"own files will load\".")};
 
 } // namespace caveat

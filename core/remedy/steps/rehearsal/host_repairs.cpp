@@ -4,6 +4,7 @@
 //   2. The partitions of a broker are grouped by what their command needs: topic settings that the host's files do not
 //      have, and fetched copies of the other replicas, which --as-peers puts in the place of those brokers' files.
 //   3. Each group gets a command with --partition. A fault of a root file needs one without.
+// The command for a lone broker keeps the options with which it was tried.
 
 #include "core/remedy/steps/rehearsal/host_repairs.h"
 
@@ -190,6 +191,13 @@ public:
             steps.push_back(servingRepair(fetchAction(copyOf(source, partitions), donorOf(source), hostOf(index_))));
         }
 
+        if (isLoneBroker() && groups.size() == 1) {
+            const auto& [needs, partitions] = *groups.begin();
+            const bool namesPartitions = !changes_.repairsRootFile && mustNamePartitions(case_, assessment);
+            appendRepairOrRebuilds(steps, repairStep(needs, partitions, namesPartitions), partitions);
+            return;
+        }
+
         // A restore updates the checkpoints, so they must be sound by then.
         if (changes_.repairsRootFile) {
             const std::set<std::string> alongWithRoot = groups[CommandNeeds{}];
@@ -202,6 +210,8 @@ public:
     }
 
 private:
+    bool isLoneBroker() const { return case_.brokers().size() == 1; }
+
     /// Returns the log dirs of the other hosts' replicas, unless the replica's own files are enough for its repair.
     std::set<std::size_t> peersToCompare(const CaseDir& replica, const Assessment& assessment) const
     {
@@ -388,12 +398,16 @@ private:
         }
 
         RepairRequest request = requestFor(needs);
-        request.partitions = namesPartitions ? partitions : std::set<std::string>();
-        request.ids = findingIdsFor(request);
+        if (namesPartitions || !isLoneBroker()) {
+            request.partitions = namesPartitions ? partitions : std::set<std::string>();
+        }
+        if (!isLoneBroker()) {
+            request.ids = findingIdsFor(request);
+        }
 
-        // --accept-loss removes the same corrupt bytes as --finding, whatever the host calls them.
+        // Beside --replica, --accept-loss removes the corrupt bytes for which --finding was tried.
         const auto isCorruption = [](const Finding* each) { return each->has(Trait::CorruptLog | Trait::CorruptTail); };
-        if (!request.lossless && namesPartitions && !lossesIn(partitions).lost.empty() &&
+        if (!request.lossless && !request.replicas.empty() && !lossesIn(partitions).lost.empty() &&
             std::ranges::any_of(tried_.problems, isCorruption)) {
             request.ids.clear();
             request.acceptLoss = true;

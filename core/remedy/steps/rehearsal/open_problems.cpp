@@ -3,6 +3,8 @@
 
 #include "core/remedy/steps/rehearsal/open_problems.h"
 
+#include <algorithm>
+
 #include "core/io/path.h"
 
 namespace core {
@@ -61,9 +63,18 @@ std::size_t OpenProblems::countDecisive(const RepairCandidate& candidate) const
 
 void OpenProblems::takeFindings(std::span<const Finding> findings)
 {
+    // A repair of partitions checks only those again, so a sum over the log dir goes with the last of its parts.
+    const auto isOutdatedSum = [findings](const Finding& sum) {
+        const auto isPart = [&sum](const Finding& each) {
+            return each.logDir == sum.logDir && !each.dir.empty() && each.has(Trait::MissingIndex);
+        };
+        return sum.partition().empty() && sum.repair.verb == RepairVerb::RebuildIndexes &&
+               std::ranges::none_of(findings, isPart);
+    };
+
     remaining_.clear();
     for (const Finding& finding : findings) {
-        if (isProblem(finding)) {
+        if (isProblem(finding) && !isOutdatedSum(finding)) {
             remaining_.insert(ProblemKey::of(finding));
         }
     }

@@ -3,6 +3,9 @@
 #include "core/broker/startup/start_loss.h"
 #include "core/case/listed_files.h"
 #include "core/diagnosis/answer_types/repair_command.h"
+#include "core/diagnosis/catalogue/finding_sets.h"
+#include "core/diagnosis/check_case/case_size.h"
+#include "core/diagnosis/copies/files_read.h"
 #include "core/io/path.h"
 #include "core/remedy/steps/rehearsal/repair_candidate.h"
 
@@ -99,6 +102,16 @@ Actions segmentRebuildsFor(const Action& repair, std::span<const Finding* const>
         logBytes += logBytesOnBroker(replica, subject);
     }
     return logBytes > kMostRehearsedRebuildBytes ? steps : Actions();
+}
+
+bool mustNamePartitions(const Case& subject, const Assessment& assessment)
+{
+    // The command for a lone broker also runs on its host, which has the files that were not sent.
+    const auto lacksFiles = [](const Finding& each) {
+        return saysNotSent(each) || isAmong(each.id, kLeftOutPartitions);
+    };
+    const bool hasUnseenFiles = subject.brokers().size() == 1 && std::ranges::any_of(assessment.findings, lacksFiles);
+    return assessment.coverage.otherPartitions > 0 || hasUnseenFiles || !sizeOfCase(subject, {}).isQuickToRead();
 }
 
 } // namespace core

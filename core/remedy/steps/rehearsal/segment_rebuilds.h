@@ -20,4 +20,8 @@ std::uint64_t logBytesOnBroker(const CaseDir& replica, const Case& subject);
 Actions segmentRebuildsFor(const Action& repair, std::span<const Finding* const> problems, const Case& subject,
                            const std::function<std::string(std::size_t logDir)>& pathOfLogDir);
 
+/// Whether a printed repair gets --partition. It then leaves alone what nobody has seen, and spares a stopped broker
+/// the reading of large logs.
+bool mustNamePartitions(const Case& subject, const Assessment& assessment);
+
 } // namespace core

@@ -6,9 +6,12 @@
 #include "core/case/origin_commands.h"
 #include "core/diagnosis/catalogue/finding_sets.h"
 #include "core/diagnosis/copies/checked_account.h"
+#include "core/diagnosis/dirs/disk_room.h"
 #include "core/diagnosis/permission/permission_of_case.h"
+#include "core/diagnosis/replicas/listed_cluster.h"
 #include "core/diagnosis/replicas/replica_phrases.h"
 #include "core/diagnosis/replicas/stray_records.h"
+#include "core/remedy/steps/command_lines/cluster_hosts.h"
 #include "core/remedy/steps/procedure/loss_words.h"
 #include "core/remedy/steps/rehearsal/host_repairs.h"
 #include "core/remedy/steps/rehearsal/loss_text.h"
@@ -225,6 +228,15 @@ std::vector<std::string> setAsidePathsOf(const CaseFacts& ofCase, std::size_t lo
     return paths;
 }
 
+/// Whoever makes room on a full disk takes the large files, and leaves the small ones.
+bool mayHaveMovedLogs(const IncidentFacts& incident)
+{
+    const Finding& fix = incident.fix();
+    return std::ranges::any_of(incident.ofCase().assessment().findings, [&fix](const Finding& each) {
+        return isAmong(each.id, kOrphanedIndex) && each.logDir == fix.logDir && each.dir == fix.dir;
+    });
+}
+
 /// A broker reads no remote segment beyond its log end, so those records come back only through a restore.
 std::vector<Meaning> hintsAtUploadedRecords(const CaseFacts& ofCase, const std::vector<const Finding*>& fixes)
 {
@@ -339,24 +351,52 @@ Actions give::lookForCopy(const IncidentFacts& incident)
 
     Action restore{.what = look, .caveats = hintsAtUploadedRecords(ofCase, fixes), .role = StepRole::OffersLoss};
 
-    // What a customer finds is checked before it is used.
     const bool canRun = !ofCase.isReadOnly() && !incident.isOnlyInLiveCopy() && !incident.waitsForFirstProblem() &&
                         (!incident.repairs().empty() || !incident.lacksRecordsOnRunningBroker());
     const bool isOfOne = look.partitions.size() == 1;
-    if (ofCase.commands().isForOrigin() || !canRun || !(isOfOne || incident.acceptsMissingRecords())) {
+    const bool isOfOneLogDir = ofCase.subject().logDirs().size() == 1 &&
+                               wholeLogDirInView(ofCase.subject(), ofCase.subject().brokers().front());
+    // A customer with several brokers or disks has the copy checked before it is used.
+    const bool isForCustomerOfSeveral = ofCase.commands().isForOrigin() && !isOfOneLogDir;
+    if (isForCustomerOfSeveral || !canRun || !(isOfOne || incident.acceptsMissingRecords())) {
         return {restore};
     }
 
     restore.takesCopy = true;
+    if (mayHaveMovedLogs(incident)) {
+        restore.caveats.emplace_back(caveat::kMovedFilesAreCopy);
+    }
     if (std::ranges::any_of(fixes, [](const Finding* each) { return isAmong(each->id, kEmptiedPartition); })) {
         restore.caveats.emplace_back(
             caveat::Quoted{sentence(TR("If only your copy lacks the .log files, it just needs them too."))});
     }
 
-    RepairRequest ofAll = ofCase.commands().request();
-    ofAll.partitions = look.partitions;
-    return {withCommand(restore, isOfOne ? ofCase.commands().restoreFromCopy(*fixes.front())
-                                         : ofCase.commands().repair(ofAll).add("--replica %1", {word::path("COPY")}))};
+    if (isOfOne && !isOfOneLogDir) {
+        return {withCommand(restore, ofCase.commands().restoreFromCopy(*fixes.front()))};
+    }
+    Command command = ofCase.commands().isForOrigin()
+                          ? hostOfCase(ofCase.commands(), 0).onAllFiles(Command("seglens repair")).add("--lossless")
+                          : ofCase.commands().repair(ofCase.commands().request());
+    for (const std::string& partition : look.partitions) {
+        command.add("--partition %1", {word::value(partition)});
+    }
+    command.add("--replica %1", {word::path("COPY")});
+    if (ofCase.commands().isForOrigin()) {
+        restore.hostOfBroker = 0;
+        command = hostOfCase(ofCase.commands(), 0).placed(command);
+    }
+    return {withCommand(restore, command)};
+}
+
+Actions give::roomForMovedLogs(const IncidentFacts& incident)
+{
+    const CaseFacts& ofCase = incident.ofCase();
+    const std::size_t logDir = incident.fix().logDir;
+    if (!mayHaveMovedLogs(incident) || !loggedFullDisk(ofCase.subject(), ofCase.subject().brokerOf(logDir))) {
+        return {};
+    }
+    return {{.advice = sentence(TR("Enlarge the volume of %1. It was full, and the missing segments need their room."),
+                                {arg::path(ofCase.commands().pathOfLogDir(logDir))})}};
 }
 
 Actions give::checkToAcceptLoss(const IncidentFacts& incident)

@@ -19,6 +19,8 @@ void nameSetAsideDirs(Action& advice, const IncidentFacts& incident);
 
 namespace give {
 
+/// Enlarge a disk that was full, if segments seem to have been moved off it. Otherwise empty.
+Actions roomForMovedLogs(const IncidentFacts& incident);
 /// Look for a backup, or for a replica that the case does not know of.
 Actions lookForCopy(const IncidentFacts& incident);
 /// Says which check will give the command that accepts the loss.

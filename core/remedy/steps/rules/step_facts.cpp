@@ -553,6 +553,12 @@ bool IncidentFacts::hasLostKnownIdentity() const
     });
 }
 
+bool IncidentFacts::lacksRecordsAtGlance() const
+{
+    return ofCase_.assessment().coverage.depth == Depth::Glance && lacksRecordsWithoutRepair() &&
+           !lacksSegments(ofCase_.subject(), fix().logDir, lastName(fix().partition()));
+}
+
 bool IncidentFacts::isFullDisk() const
 {
     return isFullDiskProblem(cause()) && ofCase_.subject().hasData();

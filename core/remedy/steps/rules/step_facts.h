@@ -7,6 +7,7 @@
 //
 // Most facts are worked out only when a rule asks, because those about other replicas look at their directories.
 
+#include "core/diagnosis/catalogue/finding_sets.h"
 #include "core/diagnosis/copies/files_read.h"
 #include "core/remedy/steps/command_lines/case_commands.h"
 #include "core/remedy/steps/rehearsal/repair_candidate.h"
@@ -211,6 +212,9 @@ public:
 
     /// The incident is a full disk, and the case has the broker's files.
     bool isFullDisk() const;
+    /// The user has asked for a glance, although the segments are here.
+    bool lacksRecordsAtGlance() const;
+    bool isKeptByFutureTimestamps() const { return isAmong(fix().id, kFutureTimestamps); }
     /// Room must be made on some disk of the case, which changes files and which the next check can see.
     bool isRoomMadeFirst() const { return !ofCase_.disksWithoutRoom().empty(); }
 

@@ -123,6 +123,22 @@ std::vector<const Finding*> furtherReplicasToExport(const IncidentFacts& inciden
     return fixes;
 }
 
+/// Returns a fix for each of the incident's other topics. Their steps become one if they make the same change.
+std::vector<const Finding*> furtherTopics(const IncidentFacts& incident)
+{
+    constexpr std::size_t kMostTopics = 20;
+    const Finding& first = incident.fix();
+    std::set<std::string> commands{render(kafkaCommandOf(first))};
+    std::vector<const Finding*> fixes;
+    for (const Finding* const fix : incident.fixes()) {
+        const bool isAlike = fix->stepsFrom == first.stepsFrom && fix->repair.how == first.repair.how;
+        if (isAlike && commands.size() < kMostTopics && commands.insert(render(kafkaCommandOf(*fix))).second) {
+            fixes.push_back(fix);
+        }
+    }
+    return fixes;
+}
+
 /// Returns the name by which the user knows the files that cannot be changed. Standard input and pasted bytes have
 /// none, and the dot of the working directory is unreadable in a sentence.
 std::string nameOfReadOnlyLogDir(const CaseFacts& ofCase)
@@ -292,7 +308,9 @@ Actions give::catalogueSteps(const IncidentFacts& incident)
     for (const StepSpec& spec : fix.stepsFrom->steps) {
         appendCatalogueStep(steps, spec, fix, incident);
         if (!std::string_view(spec.command).empty()) {
-            for (const Finding* const other : furtherReplicasToExport(incident)) {
+            const bool altersTopic = kafkaCommandOf(fix).has("--alter");
+            for (const Finding* const other :
+                 altersTopic ? furtherTopics(incident) : furtherReplicasToExport(incident)) {
                 appendCatalogueStep(steps, spec, *other, incident);
             }
         }
@@ -305,16 +323,6 @@ Actions give::confirmation(const IncidentFacts& incident)
     Actions steps;
     if (const Finding& cause = incident.cause(); cause.confirmFrom != nullptr) {
         appendCatalogueStep(steps, cause.confirmFrom->confirm, cause, incident);
-    }
-    return steps;
-}
-
-Actions give::verification(const IncidentFacts& incident)
-{
-    Actions steps;
-    appendCatalogueStep(steps, checkRow(incident.fix().id).verify, incident.fix(), incident);
-    for (Action& step : steps) {
-        step.needsCluster = step.needsCluster || incident.isLoggedBesideRepairs();
     }
     return steps;
 }
@@ -367,6 +375,12 @@ Actions give::checkOriginal(const IncidentFacts& /*incident*/)
     const Text text = sentence(TR("These files were copied from a running broker. To get the repair "
                                   "commands, check the log directories on the broker's host."));
     return {Action{.advice = text}};
+}
+
+Actions give::checkInFull(const IncidentFacts& incident)
+{
+    const Text text = sentence(TR("Check all files in full, and follow the steps of that check."));
+    return {withCommand({.advice = text}, incident.ofCase().commands().fullCheck())};
 }
 
 Actions give::extractFirst(const IncidentFacts& incident)

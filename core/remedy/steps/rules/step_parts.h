@@ -28,8 +28,6 @@ Actions advice(const IncidentFacts& incident);
 Actions catalogueSteps(const IncidentFacts& incident);
 /// The catalogue's way to confirm a cause that the files do not prove, if it has one.
 Actions confirmation(const IncidentFacts& incident);
-/// The catalogue's way to see that the fix has worked, if it has one.
-Actions verification(const IncidentFacts& incident);
 /// The steps for the group or topic that the incident affects, if any. They wait until the brokers run.
 Actions stepsForClient(const IncidentFacts& incident);
 
@@ -42,6 +40,8 @@ Actions adviceForUnrepaired(const IncidentFacts& incident);
 
 /// Check the broker's own files, and not their copy, to get repair commands.
 Actions checkOriginal(const IncidentFacts& incident);
+/// Check again, and read the batches this time.
+Actions checkInFull(const IncidentFacts& incident);
 /// Extract the archive to get repair commands.
 Actions extractFirst(const IncidentFacts& incident);
 /// Start no broker, and make all files readable.

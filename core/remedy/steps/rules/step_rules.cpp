@@ -20,6 +20,7 @@
 #include "core/base/table_constant.h"
 #include "core/remedy/steps/procedure/loss_words.h"
 #include "core/remedy/steps/rules/accepted_loss.h"
+#include "core/remedy/steps/rules/future_segments.h"
 #include "core/remedy/steps/rules/identity_steps.h"
 #include "core/remedy/steps/rules/leftover_steps.h"
 #include "core/remedy/steps/rules/only_copy.h"
@@ -62,9 +63,11 @@ CORE_TABLE StepRule kCaseRules[] = {
     // What can go from the disk depends on its files and on the other replicas. The list has its own ending.
     {"full disk", &If::isFullDisk, {give::makeRoom}, kFinal},
     // Records are missing, and the case shows no place that has them. Without this, every check would repeat itself.
-    {"accept the loss", &If::acceptsMissingRecords, {give::stop, give::lookForCopy, give::repair, give::check}},
+    {"accept the loss",
+     &If::acceptsMissingRecords,
+     {give::stop, give::roomForMovedLogs, give::lookForCopy, give::repair, give::check}},
     // The incident goes with the repair of another, so it only shares those steps. The rule is final, because the
-    // additions would confirm and verify a fix that nobody has to make.
+    // additions would confirm a fix that nobody has to make.
     {"ended by other repairs", &If::isEndedByOtherRepairs, {give::stop, give::repair, give::check}, kFinal},
     // There is nothing to do, so there is no step. The incident's reasons say why.
     {"ends by itself", &If::endsByItself, {}, kFinal},
@@ -81,11 +84,15 @@ CORE_TABLE StepRule kCaseRules[] = {
      kFinal},
     // The general advice has no command, and must allow for KRaft.
     {"topic ID changed in ZooKeeper", &If::mayHaveLostTopicId, {give::adoptNewTopicId}, kFinal},
+    // The catalogue's steps could name only one partition.
+    {"future timestamps", &If::isKeptByFutureTimestamps, {give::deleteFutureSegments}, kFinal},
     // It must not be written again before anybody has seen it.
     {"unread meta.properties", &If::hasUnreadIdentity, {give::makeIdentityReadable, give::check}},
     // The catalogue cannot know the values, which come from the settings, the logs and the other nodes.
     {"lost meta.properties", &If::hasLostKnownIdentity, {give::stopOwnBrokers, give::writeMetaProperties, give::check}},
     {"the same, with unknown IDs", &If::hasLostKraftIdentity, {give::stopOwnBrokers, give::findIdentity, give::check}},
+    // Only the batches show what can be restored, or must be given up.
+    {"missing at a glance", &If::lacksRecordsAtGlance, {give::checkInFull}},
     // Records are missing, and no repair restores them. The catalogue says to look for another replica, but the case
     // shows which one to fetch, or that there is none. If that differs between the partitions, the restore comes first.
     {"on an unseen replica", &If::lacksRecordsOfUnseenReplica, {give::stopOwnBrokers, give::fetchCopy, give::check}},
@@ -160,10 +167,6 @@ Actions stepsOfRule(const StepRule& rule, const IncidentFacts& incident)
 Actions withAdditions(const IncidentFacts& incident, const Actions& ofRule)
 {
     Actions steps = joinedActions({give::confirmation(incident), ofRule, give::formatOfNewNode(incident)});
-    // The closing check verifies the fix. It cannot verify steps that come after it, so only a Check at the end counts.
-    if (isProblem(incident.fix()) && steps.back().kind != StepSpec::Check) {
-        steps = joinedActions({steps, give::verification(incident)});
-    }
 
     // No command is offered for such a loss, so a user who has confirmed it would get the same advice for ever.
     const auto asksForCopy = [](const Action& step) { return step.quotesFix || step.what.is<act::LookForCopy>(); };

@@ -6,6 +6,8 @@
 //   a preview that cannot see the peers            AwaitedOwnStartup
 //   a preview that sees all                        AwaitedPermission
 //   nothing more                                   ShownSafe
+//
+// A start has one gate. A repair ends with the answer of the preview, so none follows it, and no check precedes either.
 
 #include "core/remedy/steps/slots/prove_start.h"
 
@@ -46,6 +48,25 @@ Command previewAfterAdoption(Command place)
     return place;
 }
 
+/// A preview only says that something is left, so a problem that waits for the others needs the check for its steps.
+bool awaitsStepsOfCheck(const Actions& done)
+{
+    const auto holdsForOthers = [&done](const Action& hold) {
+        const auto isForOthers = [&hold](const Action& each) { return each.incidents != hold.incidents; };
+        return hold.kind == StepSpec::Hold && hold.role != StepRole::OffersLoss &&
+               std::ranges::any_of(done, isForOthers);
+    };
+    return std::ranges::any_of(done, holdsForOthers);
+}
+
+/// Whether the command repairs whole log directories from their own files or from a copy that the user has found.
+bool endsWithPermission(const Action& action)
+{
+    const Command& command = commandOfStep(action);
+    const bool isOnLogDirs = action.repair != nullptr ? action.repair->replicas.empty() : command.has("--partition");
+    return command.isSeglens("repair") && isOnLogDirs && !command.has("--dry-run") && !command.has("--as-peers");
+}
+
 class StartProver {
 public:
     StartProver(const Procedure& before, Action start)
@@ -79,20 +100,41 @@ public:
 
         // Other leaders do not lift a hold. Only Seglens does, where it has the files.
         const bool isHeldAtHand = isHeldUntilCheck() && !previewed.empty();
+        const bool awaitsRepair = isJudgedByRepair();
         if (!holdsForAll(&StartProver::arePeersShown) && !isHeldAtHand) {
             const bool canBeToldApart = holdsForAll(&StartProver::hasName);
-            return {start_, OthersLead{previewsOf(previewed, /*stopsReader=*/true),
-                                       canBeToldApart ? those(&StartProver::arePeersShown) : BrokerIndexes()}};
+            return {start_, OthersLead{.gates = awaitsRepair ? Actions() : previewsOf(previewed, /*stopsReader=*/true),
+                                       .free = canBeToldApart ? those(&StartProver::arePeersShown) : BrokerIndexes(),
+                                       .awaitsRepair = awaitsRepair && !previewed.empty()}};
         }
 
-        if (previewed.empty()) {
+        if (previewed.empty() && (!awaitsRepair || before_.isForOrigin)) {
             return {start_, ShownSafe::of(start_.brokers, before_.places).value()};
         }
         const auto seesAll = [this](std::size_t i) { return proofOf(i).previewSeesPeers || proofOf(i).hasNoPeers; };
         if (isHeldAtHand || std::ranges::all_of(previewed, seesAll)) {
-            return {start_, AwaitedPermission{previewsOf(previewed, /*stopsReader=*/hasOwnWords())}};
+            return awaitsRepair ? Start(start_, AwaitedRepair{})
+                                : Start(start_, AwaitedPermission{previewsOf(previewed, hasOwnWords())});
         }
         return {start_, AwaitedOwnStartup{previewsOf(previewed, /*stopsReader=*/true)}};
+    }
+
+    /// Whether the last thing that the user does is a repair whose output settles the start.
+    bool isJudgedByRepair() const
+    {
+        const auto last = std::find_if(done_.rbegin(), done_.rend(),
+                                       [](const Action& each) { return !each.what.is<act::CheckAgain>(); });
+        if (last == done_.rend() || !endsWithPermission(*last) || hasOwnWords() || awaitsStepsOfCheck(done_)) {
+            return false;
+        }
+
+        // The user may restore from a copy instead. On a host, a repair speaks of that broker alone.
+        const auto isSilentRestore = [](const Action& each) { return each.takesCopy && !endsWithPermission(each); };
+        const auto isJudged = [&](std::size_t i) {
+            return proofOf(i).isToldByRepair && last->hostOfBroker.value_or(i) == i;
+        };
+        return !start_.brokers.empty() && std::ranges::all_of(start_.brokers, isJudged) &&
+               std::ranges::none_of(done_, isSilentRestore);
     }
 
 private:
@@ -238,13 +280,6 @@ private:
     Action start_;
 };
 
-/// A start that waits for nothing shares the step of the check before it.
-bool canJoinCheck(const Procedure& procedure, const Start& start)
-{
-    const bool followsCheck = !procedure.gate.empty() && procedure.gate.back().what.is<act::CheckAgain>();
-    return followsCheck && start.action().kind == StepSpec::Start && std::holds_alternative<ShownSafe>(start.basis());
-}
-
 } // namespace
 
 Start provenStart(const Procedure& before, Action start)
@@ -268,15 +303,26 @@ void addProvenStart(Procedure& procedure, Action start)
     std::ranges::move(procedure.afterStart, std::back_inserter(procedure.gate));
     procedure.afterStart.clear();
 
+    const bool isJudgedByRepair = StartProver(procedure, start).isJudgedByRepair();
     const Start proven = provenStart(procedure, std::move(start));
-    if (!canJoinCheck(procedure, proven)) {
+    const bool followsCheck = !procedure.gate.empty() && procedure.gate.back().what.is<act::CheckAgain>();
+    const bool hasOwnGate = isJudgedByRepair || !proven.gates().empty();
+    if (followsCheck && hasOwnGate && !awaitsStepsOfCheck(actionsOf(procedure))) {
+        procedure.gate.pop_back();
+        procedure.starts.push_back(proven);
+        return;
+    }
+    if (!followsCheck || proven.action().kind != StepSpec::Start ||
+        !std::holds_alternative<ShownSafe>(proven.basis())) {
         procedure.starts.push_back(proven);
         return;
     }
 
+    // A start that waits for nothing shares the step of the check before it.
     Action both = std::move(procedure.gate.back());
     procedure.gate.pop_back();
     both.what = act::CheckAndStart{};
+    both.role = StepRole::None;
     both.brokers = proven.action().brokers;
     procedure.starts.emplace_back(std::move(both), proven.basis());
 }

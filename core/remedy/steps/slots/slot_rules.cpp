@@ -128,6 +128,14 @@ void absorbAction(Action& kept, const Action& same)
     uniteIndexes(kept.incidents, same.incidents);
 }
 
+/// Whether the actions ask Kafka's tools for the same change, in words that fit each of their topics.
+bool isSameChangeOfOtherTopic(const Action& a, const Action& b)
+{
+    const auto changesCluster = [](const Action& each) { return commandOfStep(each).has("--alter"); };
+    return changesCluster(a) && changesCluster(b) && a.command != b.command && a.host == b.host && a.what == b.what &&
+           a.advice == b.advice && a.caveats == b.caveats && a.loses == b.loses;
+}
+
 class SlotSorter {
 public:
     SlotSorter(const Actions& repairs, std::span<const StepBroker> places, const Ending& ending)
@@ -196,7 +204,7 @@ private:
         Actions& actions = slots_[slot];
         const auto same = std::ranges::find_if(actions, [&](const Action& each) { return isSameWork(action, each); });
         if (same == actions.end()) {
-            actions.push_back(action);
+            addOrChain(actions, action);
             return;
         }
 
@@ -207,23 +215,25 @@ private:
         }
     }
 
+    static void addOrChain(Actions& actions, const Action& action)
+    {
+        constexpr std::size_t kMostLinks = 20;
+        const auto like = std::ranges::find_if(actions, [&action](const Action& each) {
+            return isSameChangeOfOtherTopic(each, action) && commandOfStep(each).then.size() < kMostLinks;
+        });
+        if (like == actions.end()) {
+            actions.push_back(action);
+            return;
+        }
+        setCommand(*like, Command(commandOfStep(*like)).andThen(commandOfStep(action)));
+        absorbAction(*like, action);
+    }
+
     void append(Slot slot)
     {
         for (const Action& action : slots_[slot]) {
-            appendUnlessRepeated(slot, action);
+            sorted_.push_back({slot, action});
         }
-    }
-
-    /// A verification that also follows a restart is made only then.
-    void appendUnlessRepeated(Slot slot, const Action& action)
-    {
-        for (Action& later : slots_[Slot::Restart]) {
-            if (action.kind == StepSpec::Own && isSameWork(later, action)) {
-                absorbAction(later, action);
-                return;
-            }
-        }
-        sorted_.push_back({slot, action});
     }
 
     /// If no broker must be stopped, there is one empty turn, which takes all the work.
@@ -297,7 +307,7 @@ private:
                 std::erase_if(action.brokers, std::not_fn(isInThisTurn));
             }
             if (inAnyTurn == 0 ? takesUnassigned : inThisTurn > 0) {
-                appendUnlessRepeated(slot, action);
+                sorted_.push_back({slot, action});
             }
         }
     }

@@ -112,21 +112,18 @@ private Q_SLOTS:
         QFETCH(double, passesOfUndamaged);
         LargeBroker broker(fault);
         const Json answer = StepBench::run("check --json " + broker.logDir()).json();
-        std::vector<Json> beforeStart = stepsUpToStart(answer);
-        QVERIFY2(beforeStart.back().at("command") == "seglens preview " + broker.logDir(),
-                 answer.at("steps").dump().c_str());
+        const std::vector<Json> beforeStart = stepsUpToStart(answer);
+        QVERIFY2(!outputHas(Json(beforeStart).dump(), "seglens check"), answer.at("steps").dump().c_str());
 
-        beforeStart.pop_back();
         broker.passes();
         QCOMPARE(StepBench::follow({{"steps", beforeStart}}), "");
         const Passes passes = broker.passes();
         // These keys are in the wrong partitions, so each check samples 2 MiB, which is all of the first segment.
         QVERIFY(passes.third < passesOfUndamaged + Passes::kGlances);
-        QVERIFY(passes.otherClosed + passes.otherActive < Passes::kGlances);
-
+        QVERIFY(passes.otherClosed < Passes::kGlances);
         // The forecast of retention reads an active segment that is as small as these.
+        QVERIFY(passes.otherActive < 1 + Passes::kGlances);
         QCOMPARE(StepBench::run("preview " + broker.logDir()).exitCode, 0);
-        QCOMPARE(excessOf(broker.passes(), {.undamaged = 1, .otherActive = 1}), QString());
 
         const Json& fullCheck = answer.at("steps").back();
         QVERIFY(fullCheck.at("command") == "seglens check " + broker.logDir());

@@ -50,16 +50,20 @@ private Q_SLOTS:
         QVERIFY(!test::runCli({"report", broker.logDir(), "-o", "-"}).out.empty());
         QCOMPARE(excessOf(broker.passes(), once), QString());
 
-        // Cutting off a tail makes the next startup recover the active segment of every partition.
-        const bool forcesRecovery = fault == BrokerFault::TornTail || fault == BrokerFault::TornByCrash;
         const test::CliRun repair = test::runCli({"repair", broker.logDir(), "--partition", "orders-0", option, "--yes",
                                                   "--backup", broker.path("backups")});
         QVERIFY2(repair.exitCode == 0, repair.err.c_str());
         const test::Passes ofRepair = broker.passes();
-        QCOMPARE(excessOf(ofRepair,
-                          {.damaged = 1.0 * passesOfRepair, .undamaged = 1, .otherActive = forcesRecovery ? 1.0 : 0.0}),
+
+        // The repair ends with a preview. Cutting off a tail makes the startup recover every active segment.
+        QCOMPARE(test::runCli({"preview", broker.logDir(), "--backup", broker.path("backups")}).exitCode, 0);
+        const test::Passes ofPreview = broker.passes();
+        const bool forcesRecovery = fault == BrokerFault::TornTail || fault == BrokerFault::TornByCrash;
+        QCOMPARE(excessOf(ofRepair, {.damaged = passesOfRepair + ofPreview.damaged,
+                                     .undamaged = 1 + ofPreview.undamaged,
+                                     .otherClosed = ofPreview.otherClosed,
+                                     .otherActive = (forcesRecovery ? 1 : 0) + ofPreview.otherActive}),
                  QString());
-        QVERIFY(ofRepair.otherClosed < 0.1);
     }
 
     void replicasAreComparedAndCheckedInOnePass()

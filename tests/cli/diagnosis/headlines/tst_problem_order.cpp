@@ -229,16 +229,21 @@ private Q_SLOTS:
         QVERIFY2(mentions(text, "\nWhat to do, while broker 1 is stopped\n  1. Rebuild "), text.c_str());
         QVERIFY2(mentions(text, "\n  2. If that says \"Broker 1 can be started\", start it.\n\nWithout the repair, "),
                  text.c_str());
-        QCOMPARE(test::stepKinds(runCli({"check", copy.path, "--json"}).json().at("steps")), "stop repair check");
+        QCOMPARE(test::stepKinds(runCli({"check", copy.path, "--json"}).json().at("steps")), "stop repair start");
 
         QVERIFY(mentions(copy.change("repair", {"--lossless"}).out, "\nBroker 1 can be started."));
     }
 
-    /// Such a repair says that it proves no start.
-    void aRepairOfSomePartitionsIsFollowedByACheck()
+    void aRepairOfSomePartitionsJudgesTheStartByAllFiles()
     {
-        const std::string text = runCli({"check", test::fixture("closing/power-cut")}).out;
-        QVERIFY2(mentions(text, " --partition ") && mentions(text, "Check again, then start"), text.c_str());
+        const test::ScratchCopy copy(demoLogDir());
+        const std::vector<std::string> options{"--lossless", "--partition", "orders-0"};
+        const test::ScratchCopy withForeignDir(demoLogDir());
+        fs::create_directory(fs::path(withForeignDir.path) / "backups");
+
+        QVERIFY(mentions(copy.change("repair", options).out, "\nBroker 1 can be started."));
+        const std::string refused = withForeignDir.change("repair", options).out;
+        QVERIFY2(mentions(refused, "backups") && !mentions(refused, "can be started"), refused.c_str());
     }
 
     void anEmptyLogDirectoryIsNotJustHealthy()
@@ -268,7 +273,7 @@ private Q_SLOTS:
     {
         const std::string text = runCli({"check", knownCase("headline-blames-time-index") + "/clicks-0"}).out;
         QVERIFY2(mentions(text, "\n  3a. Look for a copy") && mentions(text, "\n  3b. Remove the corrupt data") &&
-                     mentions(text, "\n  4. Check again") && mentions(text, "\n  1. Export the 43 records"),
+                     mentions(text, "\n  4. Preview") && mentions(text, "\n  1. Export the 43 records"),
                  text.c_str());
     }
 

@@ -65,13 +65,12 @@ private Q_SLOTS:
             "  Some files are incomplete or disagree, as after a crash or in a copy of a running broker. "
             "Ask whoever made the copy.\n"
             "  Yes: nothing is lost. Add --source live-copy.\n"
-            "  No, or not sure: starting the cluster now can discard 200 acknowledged records of orders-0. "
-            "Add --source crashed.\n"
-            "  Do not start brokers 1 and 2 yet. The steps below hold with either answer.\n";
+            "  No, or not sure: starting the cluster now can discard 200 acknowledged records of orders-0.\n"
+            "  Do not start brokers 1 and 2 yet. Add --source crashed to get the steps.\n";
         QVERIFY2(mentions(run.out, question) && !mentions(run.out, "DATA LOSS"), run.out.c_str());
 
-        // The transaction hangs with either answer.
-        QVERIFY2(mentions(run.out, "\nBLOCKED  ") && mentions(run.out, "find-hanging"), run.out.c_str());
+        // The transaction hangs with either answer, but its steps need running brokers.
+        QVERIFY2(mentions(run.out, "\nBLOCKED  ") && !mentions(run.out, "find-hanging"), run.out.c_str());
 
         const std::string answered = runCli({"check", crashedCluster(), "--source", "crashed"}).out;
         QVERIFY2(mentions(answered, "\nDATA LOSS  ") && !mentions(answered, "QUESTION"), answered.c_str());
@@ -85,24 +84,13 @@ private Q_SLOTS:
             const Json open = runCli({"check", path, "--json"}).json();
             const Json crashed = runCli({"check", path, "--json", "--source", "crashed"}).json();
 
-            // A start that only the answer proves safe waits for a preview.
-            Json steps = open.at("steps");
-            if (open.at("startPermission").at("state") != "safe" &&
-                crashed.at("startPermission").at("state") == "safe" &&
-                !mentions(crashed.at("steps").dump(), "seglens preview")) {
-                QVERIFY(steps.back().at("text").get<std::string>().starts_with("If that says"));
-                steps.erase(steps.size() - 1);
-                QVERIFY(mentions(steps.back().dump(), "seglens preview") && steps.back().at("startsBroker") == false);
-                steps.erase(steps.size() - 1);
-            }
-            QCOMPARE(test::stepKinds(steps), test::stepKinds(crashed.at("steps")));
+            QCOMPARE(test::stepKinds(open.at("steps")), test::stepKinds(crashed.at("steps")));
 
             const std::string asked = runCli({"check", path}).out;
             const std::string answered = runCli({"check", path, "--source", "crashed", "--limit", "9"}).out;
             QVERIFY(!stepsThatMustWait(crashed).empty());
             for (const std::string& step : stepsThatMustWait(crashed)) {
-                const bool isShortened = step.starts_with("Check again, then") && mentions(answered, "If that says");
-                QVERIFY2((mentions(answered, step) || isShortened) && !mentions(asked, step), step.c_str());
+                QVERIFY2(mentions(answered, step) && !mentions(asked, step), step.c_str());
             }
             QVERIFY2(!mentions(asked, "If that says"), asked.c_str());
         }

@@ -234,7 +234,7 @@ private Q_SLOTS:
     {
         takeReport("node-id");
         QCOMPARE(StepBench::problems("data server.log server.properties pasted.txt").size(), 1U);
-        QVERIFY(has(checkedReport().at("steps").at(0), "node.id=1"));
+        QVERIFY2(has(checkedReport().at("steps").at(0), "node.id=1"), checkedReport().at("steps").dump().c_str());
 
         const std::string screen = StepBench::run("check data server.log server.properties pasted.txt").out;
         QVERIFY2(screen.find("What to do\n  1. ") != std::string::npos, screen.c_str());

@@ -66,7 +66,7 @@ private Q_SLOTS:
         row("heartbeat-expiry", "info member-timed-out", "session.timeout.ms");
         row("transaction-timeout-fences", "info transaction-timed-out", "transaction.timeout.ms");
         row("offsets-on-removed-broker", "offline described-unavailable", "Start broker 10");
-        row("last-in-sync-replica-stopped", "offline described-unavailable", "--describe --topic images");
+        row("last-in-sync-replica-stopped", "offline described-unavailable", "Start broker 3");
         row("reassignment-waits-for-dead-broker", "info cluster-reassignment-open", "down: 3");
         row("throttled-reassignment", "info cluster-reassignment-open", "10,000 bytes per second");
         row("same-advertised-address", "degraded cluster-address-shared", "Brokers 1 and 2");

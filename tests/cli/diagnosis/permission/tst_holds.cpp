@@ -76,7 +76,7 @@ bool checksFiles(const Json& step)
 /// Whether the start in these words waits for the permission that the step before it gets from Seglens.
 bool isProvenBy(const Json& previous, const std::string& words)
 {
-    const bool judges = matches(previous.at("command").dump(), "seglens (preview|report --from) ");
+    const bool judges = matches(previous.at("command").dump(), "seglens (preview|repair|report --from) ");
     return (judges && matches(words, "^If that says .*can be started")) ||
            matches(wordsOfStep(previous), kConditionOfNextStart);
 }

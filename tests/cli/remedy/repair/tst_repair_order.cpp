@@ -317,7 +317,7 @@ private Q_SLOTS:
         const DemoCase bench;
         const auto before = filesOfCase();
         fs::rename("case/orders-0", "case/orders-0 (1)");
-        QCOMPARE(stepKinds(RecordedCase::steps()), "stop repair check");
+        QCOMPARE(stepKinds(RecordedCase::steps()), "stop repair start");
         QCOMPARE(DemoCase::run("repair case --yes").exitCode, 0);
         QVERIFY(RecordedCase::text(kDemoLog) == before.at(kDemoLog));
         QVERIFY(DemoCase::problems("case").empty());
@@ -384,7 +384,7 @@ private Q_SLOTS:
         const DemoCase bench;
         const std::string first = "case/orders-0/00000000000000000000.log";
         fs::rename(first, "case/orders-0/00000000000000000999.log");
-        QCOMPARE(stepKinds(RecordedCase::steps()), "stop repair check");
+        QCOMPARE(stepKinds(RecordedCase::steps()), "stop repair start");
         QCOMPARE(DemoCase::run("repair case --lossless --yes").exitCode, 0);
         QVERIFY(fs::exists(first) && DemoCase::problems("case").empty());
     }
@@ -393,7 +393,7 @@ private Q_SLOTS:
     {
         const DemoCase bench;
         fs::rename("case/orders-0/00000000000000000000.log", "case/orders-0/00000000000000000999.log");
-        QCOMPARE(stepKinds(RecordedCase::steps()), "stop repair check");
+        QCOMPARE(stepKinds(RecordedCase::steps()), "stop repair start");
     }
 
     void aWrongSegmentNameIsOneProblem_data()
@@ -444,7 +444,7 @@ private Q_SLOTS:
             QVERIFY2(answer.loss().at("missing") == 0 && answer.loss().at("suspected") == 0,
                      answer.loss().dump().c_str());
             QVERIFY(!mentions(answer.json().at("incidents").dump(), "only a backup"));
-            QCOMPARE(stepKinds(RecordedCase::steps()), "stop repair check");
+            QCOMPARE(stepKinds(RecordedCase::steps()), "stop repair start");
             QCOMPARE(DemoCase::run("repair case --lossless --yes").exitCode, 0);
             QVERIFY(RecordedCase::text(kDemoLog) == bytes && DemoCase::problems("case").empty());
         }
@@ -474,7 +474,7 @@ private Q_SLOTS:
         const RecordedCase bench("disk-full");
         const std::string steps = RecordedCase::steps().dump();
         QVERIFY2(steps.find("Enlarge the volume") < steps.find("seglens repair"), steps.c_str());
-        QVERIFY2(mentions(steps, "then start") && !mentions(steps, "Start the broker"), steps.c_str());
+        QVERIFY2(mentions(steps, "can be started") && !mentions(steps, "Start the broker"), steps.c_str());
     }
 
     void aRunningBrokerIsRepairedOnlyAfterItsStop()
@@ -527,10 +527,11 @@ private Q_SLOTS:
     void aRepairOffersNoStartThatLosesAnotherPartition()
     {
         const DemoCase bench;
-        QVERIFY(mentions(RecordedCase::steps().dump(), "then start"));
+        QVERIFY(mentions(RecordedCase::steps().dump(), "can be started"));
         fs::remove_all("case/prices-0");
         const std::string steps = RecordedCase::steps().dump();
         QVERIFY2(mentions(steps, "seglens repair") && !mentions(steps, "then start"), steps.c_str());
+        QVERIFY(!mentions(DemoCase::run("repair case --lossless --yes").out, "can be started"));
     }
 
     void mergedResultsKnowWhatAnEmptyBrokerErases()
@@ -610,7 +611,7 @@ private Q_SLOTS:
 
             // The demo has a corrupt index, whose repair had to wait.
             const std::string paths = steps.at(4).value("command", "").substr(std::strlen("seglens check "));
-            QCOMPARE(stepKinds(RecordedCase::steps(paths)), "stop repair check");
+            QCOMPARE(stepKinds(RecordedCase::steps(paths)), "stop repair start");
         }
     }
 
@@ -627,7 +628,7 @@ private Q_SLOTS:
         const std::string out =
             RecordedCase::run("report --json --from case/host1.jsonl case/host2.jsonl case/host3.jsonl").out;
         QVERIFY2(mentions(out, "without broker 3"), out.c_str());
-        QVERIFY2(mentions(out, " topics.txt --repaired pay-0 --repaired users-0\""), out.c_str());
+        QVERIFY2(mentions(out, " - --repaired pay-0 --repaired users-0\""), out.c_str());
     }
 
     /// The host has chosen it without the other replicas.

@@ -51,7 +51,7 @@ private Q_SLOTS:
         const std::vector<Json> problems = StepBench::problems("case");
         QCOMPARE(problems.size(), std::size_t{1});
         QVERIFY2(mentions(problems.front().value("title", ""), " 150 "), problems.front().dump().c_str());
-        QVERIFY(stepKinds(problems.front().at("steps")).starts_with("stop export repair check"));
+        QVERIFY(stepKinds(problems.front().at("steps")).starts_with("stop export repair start"));
         const Json& repair = problems.front().at("steps").at(2);
         QVERIFY(repair.at("rehearsed") == true);
         const std::string loses = repair.at("loses");
@@ -89,7 +89,7 @@ private Q_SLOTS:
 
         const std::vector<Json> problems = StepBench::problems("case");
         QCOMPARE(problems.size(), std::size_t{1});
-        QCOMPARE(stepKinds(problems.front().at("steps")), "stop repair check check start");
+        QCOMPARE(stepKinds(problems.front().at("steps")), "stop repair start");
         QVERIFY(mentions(problems.front().at("steps").at(1).value("command", ""), "--lossless"));
 
         QCOMPARE(StepBench::followRepairs(problems.front().at("steps")), std::string());

@@ -75,7 +75,7 @@ private Q_SLOTS:
         QVERIFY(!mentions(stepKinds(stepsOf("zk/data/JMETER_METRICS-0")), "repair"));
 
         const Json steps = stepsOf("zk/data");
-        QVERIFY2(mentions(stepKinds(steps), "repair check start"), steps.dump().c_str());
+        QVERIFY2(mentions(stepKinds(steps), "repair start"), steps.dump().c_str());
         QVERIFY(mentions(steps.dump(), "--group backend --topic JMETER_METRICS:0 --reset-offsets --to-offset 0 "));
         QCOMPARE(followRepairs(steps), "");
         QVERIFY(problems("zk/data").empty());

@@ -139,10 +139,10 @@ private Q_SLOTS:
         setUpZeroPage(kHostileName);
         collect(kHostileName, "-m -o first.tgz", kAllOfZeroPage);
         const Json steps = stepsOf("first.tgz");
-        QCOMPARE(test::stepKinds(steps), "stop export repair repair check start check");
+        QCOMPARE(test::stepKinds(steps), "stop export repair repair start check");
         QCOMPARE(steps[2]["endsOutage"], true);
         QVERIFY(contains(steps[3]["command"], "--partition payments-0 --accept-loss --only-offsets 14235-14279"));
-        QCOMPARE(runStep(steps[4]), 1); // the preview, before the repair
+        QVERIFY(contains(steps[4]["text"], "If that says"));
         QVERIFY(!contains(commandsOf(steps), "first.tgz"));
 
         QCOMPARE(follow(steps), "");

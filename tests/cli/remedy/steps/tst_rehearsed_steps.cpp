@@ -260,7 +260,7 @@ private Q_SLOTS:
         Json steps = bench.steps();
         QCOMPARE(steps.at(1).at("kind"), "export");
         steps.erase(1);
-        QCOMPARE(steps.size(), 6U); // with a preview and its start, because the other partitions are not here
+        QCOMPARE(test::stepKinds(steps), "stop repair repair start");
         QVERIFY(steps[1].at("loses").is_null() && steps[1].at("rehearsed") == true);
         VERIFY_SAYS(steps[2].value("loses", ""), "300 to 319 of rf2-2");
         QVERIFY(!mentions(steps[2].value("loses", ""), "plain-0"));
@@ -268,7 +268,7 @@ private Q_SLOTS:
         QCOMPARE(bench.follow({{"steps", {steps[1]}}}), "");
         QVERIFY(logBytes(replicaOf(1, "rf2-2")) == corrupt);
         QVERIFY(logBytes(replicaOf(3, "plain-0")) == healthyBytes(3, "plain-0"));
-        QCOMPARE(bench.follow({{"steps", {steps[2], steps[3]}}}), "");
+        QCOMPARE(bench.follow({{"steps", {steps[2]}}}), "");
         QVERIFY(logBytes(replicaOf(1, "rf2-2")) == logBytes(replicaOf(3, "rf2-2")));
     }
 
@@ -537,7 +537,7 @@ private Q_SLOTS:
         for (const Json& step : steps) {
             kinds += step.at("needsCluster") == true ? "" : step.at("kind").get<std::string>() + ' ';
         }
-        QVERIFY2(mentions(kinds, "stop repair check advice start stop repair ") && kinds.ends_with("check start "),
+        QVERIFY2(mentions(kinds, "stop repair check advice start stop repair ") && kinds.ends_with("repair start "),
                  steps.dump(1).c_str());
         const auto stop =
             std::ranges::find(steps, "stop", [](const Json& each) { return each.at("kind").get<std::string>(); });
@@ -609,8 +609,7 @@ private Q_SLOTS:
         const std::string paths = fmt::format("{} {}", kPaths, evidence.toStdString());
         const Json steps = ClusterBench::steps(paths + " --depth walk --now 1798300000000");
         QCOMPARE(steps[1].value("command", ""), "seglens repair " + paths + " --lossless --depth walk");
-        QCOMPARE(steps[2].value("command", ""), "seglens check " + paths + " --now 1798300000000 --depth walk");
-        VERIFY_SAYS(steps[2].value("text", ""), "start the brokers");
+        VERIFY_SAYS(steps[2].value("text", ""), "can be started");
         QVERIFY(steps[3].at("needsCluster") == true);
         QCOMPARE(bench.follow({{"steps", {steps[1]}}}), "");
         QVERIFY(logBytes(replicaOf(1, "orders-0")) == logBytes(replicaOf(3, "orders-0")));

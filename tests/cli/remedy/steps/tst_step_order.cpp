@@ -202,11 +202,13 @@ private Q_SLOTS:
             return core::renderSteps({.closing = {check, check}}, addressee);
         };
         const std::vector<core::Step> first = steps(false, core::Addressee::Customer);
-        QCOMPARE(QString::fromStdString(core::english(core::listingOf(first).setUp)).count(u"/srv/seglens"), 1);
+        QCOMPARE(
+            QString::fromStdString(core::english(core::listingOf(first).steps.at(0).setUp)).count(u"/srv/seglens/"), 1);
         QVERIFY(first.size() == 2 && mentions(core::english(first.front().text), "Send us"));
 
         const std::vector<core::Step> later = steps(true, core::Addressee::User);
-        QVERIFY(core::listingOf(later).setUp.empty() && !mentions(core::english(later.front().text), "Send us"));
+        QVERIFY(core::listingOf(later).steps.at(0).setUp.empty() &&
+                !mentions(core::english(later.front().text), "Send us"));
     }
 
     /// Of the recorded results, only x1-0 on kafka-1 and p8-0 on kafka-2 can be restored. p5-0 is gone on all hosts.

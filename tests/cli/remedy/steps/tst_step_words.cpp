@@ -42,7 +42,7 @@ private Q_SLOTS:
         add("account", "offsets-go-back", "repair", "Remove the batches that repeat earlier offsets");
         add("drills", "l-followers-stuck", "repair", "Remove the corrupt data");
         add("clusters", "lossless-step-loses", "repair", "Restore the data that is intact");
-        add("account", "jbod-first-disk-replaced", "start", "If that says \"can be started\" of all");
+        add("account", "jbod-first-disk-replaced", "start", "If that says \"Brokers 1, 2 and 3 can be started\"");
         add("account", "disk-full", "advice", "the volume on broker 1");
         add("account", "old-segments-deleted-spread", "advice", "Give those their names back");
         add("incidents", "tiered-without-metadata", "hold", "no safe repair for the problem in t-0. Offsets");
