@@ -27564,10 +27564,6 @@
         <translation>它们自己的文件可以加载，但%1</translation>
     </message>
     <message>
-        <source>The problem stays until it is repaired.</source>
-        <translation>问题在修复前会一直存在。</translation>
-    </message>
-    <message>
         <source>The start of %1 is not proven safe.</source>
         <translation>尚未证实启动 %1 是安全的。</translation>
     </message>
@@ -33422,20 +33418,8 @@
         <translation>Kafka 不限制整个日志目录的大小。没有 retention.bytes 时，主题在消息过期之前会随写入不断增长，因此磁盘可能再次写满。</translation>
     </message>
     <message>
-        <source>The disk was full, and can fill up again. No size limit applies to {topics} ({bytes}).</source>
-        <translation>磁盘曾被写满，而且可能再次写满。{topics}（{bytes}）没有大小上限。</translation>
-    </message>
-    <message>
         <source>Set retention.bytes on the large topics.</source>
         <translation>请为较大的主题设置 retention.bytes。</translation>
-    </message>
-    <message>
-        <source>To keep the disk from filling up again, limit the partitions of {topics} to their present size.</source>
-        <translation>为避免磁盘再次写满，请把 {topics} 的分区限制在当前大小。</translation>
-    </message>
-    <message>
-        <source>The oldest records beyond that size from then on, on all replicas, even unread ones.</source>
-        <translation>此后所有副本上超出该大小的最旧消息，包括尚未读取的。</translation>
     </message>
     <message>
         <source>Mount this host&apos;s own volume. If that is gone, mount an empty one, and keep the present one elsewhere. The next check then has the steps for a replaced disk.</source>
@@ -33456,10 +33440,6 @@
     <message>
         <source>The volume, or a snapshot of it, was attached to the wrong host.</source>
         <translation>该卷或它的快照被挂载到了错误的主机上。</translation>
-    </message>
-    <message>
-        <source>Do not start a broker on these files. The node ID {here} is another broker&apos;s, so the settings must keep their own ID, or get it back.</source>
-        <translation>不要用这些文件启动 broker。节点 ID {here} 属于另一个 broker，因此配置必须保留或恢复自己的 ID。</translation>
     </message>
     <message>
         <source>The tombstone at offset {offset} of {dir} is {time} old, although delete.retention.ms is {limit}. Before Kafka 3.1, the cleaner takes the age from the segment, and merges newer records into that as long as they fit.</source>
@@ -33502,16 +33482,40 @@
         <translation>扩容 %1 所在的卷。它曾被写满，而缺失的日志段需要空间。</translation>
     </message>
     <message>
-        <source>To free about %1, delete the records of %2 up to the future timestamps while the broker runs.</source>
-        <translation>要释放约 %1，请在 broker 运行时删除 %2 中直到未来时间戳为止的消息。</translation>
-    </message>
-    <message>
         <source>Up to %1 records that may not have expired, on all replicas.</source>
         <translation>所有副本上最多 %1 条可能尚未过期的消息。</translation>
     </message>
     <message>
         <source>Check all files in full, and follow the steps of that check.</source>
         <translation>完整检查所有文件，并按那次检查的步骤操作。</translation>
+    </message>
+    <message>
+        <source>The disk was full, and can fill up again. These files show no size limit for {topics} ({bytes}).</source>
+        <translation>磁盘曾被写满，而且可能再次写满。从这些文件看，{topics}（{bytes}）没有大小上限。</translation>
+    </message>
+    <message>
+        <source>To keep the disk from filling up again, limit the partitions of {topics} to the size of the largest one here. Raise the limits if other brokers have larger partitions.</source>
+        <translation>为避免磁盘再次写满，请把 {topics} 的分区限制为这里最大分区的大小。如果其他 broker 上有更大的分区，请调高上限。</translation>
+    </message>
+    <message>
+        <source>The oldest records of each partition that exceeds its limit, now or later, even unread ones.</source>
+        <translation>现在或以后超出上限的每个分区中最旧的消息，包括尚未读取的。</translation>
+    </message>
+    <message>
+        <source>Do not start a broker on these files. Node ID {here} belongs to another broker. If you have set it on this host, undo that.</source>
+        <translation>不要用这些文件启动 broker。节点 ID {here} 属于另一个 broker。如果已在这台主机上设置了它，请改回去。</translation>
+    </message>
+    <message>
+        <source>Any problem that is left stays after the start.</source>
+        <translation>尚未解决的问题在启动后依然存在。</translation>
+    </message>
+    <message>
+        <source>To free about %1 on each replica, delete the records of %2 up to the future timestamps while the broker runs.</source>
+        <translation>要在每个副本上释放约 %1，请在 broker 运行时删除 %2 中直到未来时间戳为止的消息。</translation>
+    </message>
+    <message>
+        <source>Run seglens check again to get the remaining steps.</source>
+        <translation>再次运行 seglens check 以获得其余步骤。</translation>
     </message>
 </context>
 <context>

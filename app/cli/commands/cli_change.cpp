@@ -585,7 +585,10 @@ void PlanRun::previewWholeLogDirs()
     const Arguments& arguments = session_.arguments();
     const bool hasWholeLogDirs = path_.opened.what == core::Opened::What::LogDir && !arguments.asPeers &&
                                  std::ranges::count(arguments.paths, "-") == 0;
-    if (!isOfPart_ || !hasWholeLogDirs || arguments.dryRun || permission_.state() != core::StartState::Unknown) {
+    // A restore from --replica does not judge the start at all.
+    const bool isOpen =
+        permission_.brokers.empty() ? !arguments.replicas.empty() : permission_.state() == core::StartState::Unknown;
+    if (!isOfPart_ || !hasWholeLogDirs || arguments.dryRun || !isOpen) {
         return;
     }
 
@@ -609,11 +612,14 @@ void PlanRun::previewWholeLogDirs()
 /// The worst state comes last, so that a hold is the last line.
 void PlanRun::tellPermission()
 {
+    previewWholeLogDirs();
     if (permission_.brokers.empty()) {
         return;
     }
-    previewWholeLogDirs();
     document_.member("startPermission", [&](core::JsonWriter& json) { core::writeStartPermission(json, permission_); });
+    if (permission_.state() == core::StartState::Unsafe && !session_.arguments().dryRun) {
+        document_.line(session_.say(TR("Run seglens check again to get the remaining steps.")));
+    }
     const std::vector<core::Text> worstFirst = core::permissionSentences(permission_);
     for (auto each = worstFirst.rbegin(); each != worstFirst.rend(); ++each) {
         document_.line(session_.wording(core::readable)(*each), core::Tone::Strong);

@@ -111,7 +111,7 @@ private:
     std::vector<core::Error> unread_;
     std::optional<core::Error> refusal_; // by the first precondition that has failed
     core::StartPermission permission_; // after the plans
-    bool isOfPart_ = false;            // so that this permission is open
+    bool isOfPart_ = false;            // the plans see too few files to give it
     bool foundNoProblem_ = false; // in the check before the plans
     bool onlyWalks_ = false;      // so that check cannot find a batch that does not decode
     bool hasAdvised_ = false;     // the text above the files says what stays wrong, and what helps

@@ -1,4 +1,4 @@
-// The proposed limit is the size of a topic's largest partition, so it deletes nothing of what is there now.
+// The proposed limit is the size of a topic's largest partition in the case, so it deletes nothing of those files.
 
 #include "core/diagnosis/brokers/unlimited_topics.h"
 
@@ -60,9 +60,9 @@ bool growsWithoutLimit(const CaseLogDir& logDir, const TopicOnDisk& topic, const
 }
 
 /// Retention deletes whole segments, so they must be well below the limit. A batch must still fit into one.
-std::string limitingSettings(const TopicOnDisk& topic, const Settings& settings)
+std::string limitingSettings(std::uint64_t largestBytes, const Settings& settings)
 {
-    const std::uint64_t limit = (topic.largestBytes / kMiB + 1) * kMiB;
+    const std::uint64_t limit = (largestBytes / kMiB + 1) * kMiB;
     const std::int64_t batchBytes = givenNumber(settings, {"max.message.bytes", "message.max.bytes"}).value_or(0);
     const std::uint64_t segmentBytes =
         std::max({limit / 4, 2 * kMiB, static_cast<std::uint64_t>(std::max<std::int64_t>(batchBytes, 0))});
@@ -84,6 +84,13 @@ std::optional<Finding> checkUnlimitedTopics(const Case& subject, std::size_t log
         usedBytes = std::max(usedBytes, disk->capacityBytes - std::min(disk->capacityBytes, disk->freeBytes));
     }
 
+    std::map<std::string, std::uint64_t> largestInCase;
+    for (std::size_t i = 0; i < subject.logDirs().size(); ++i) {
+        for (const auto& [name, topic] : i == logDir ? topics : topicsOnDisk(subject, i)) {
+            largestInCase[name] = std::max(largestInCase[name], topic.largestBytes);
+        }
+    }
+
     constexpr std::uint64_t kTellingPart = 10; // a tenth of the disk
     std::vector<std::string> names;
     std::uint64_t bytes = 0;
@@ -96,7 +103,7 @@ std::optional<Finding> checkUnlimitedTopics(const Case& subject, std::size_t log
         if (growsWithoutLimit(subject.logDirs()[logDir], topic, settings)) {
             names.push_back(name);
             bytes += topic.bytes;
-            command.andThen(alterTopicCommand(name, limitingSettings(topic, settings)));
+            command.andThen(alterTopicCommand(name, limitingSettings(largestInCase.at(name), settings)));
         }
     }
     if (bytes <= usedBytes / 2) {

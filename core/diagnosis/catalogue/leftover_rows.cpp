@@ -194,13 +194,15 @@ CORE_TABLE CheckRow kLeftoverRows[] = {
      .facts = {{"topics", FactKind::Words, TR("Topics")},
                {"bytes", FactKind::Size, TR("Log size")},
                {"command", FactKind::Words, TR("Command")}},
-     .text = {.message = {TR("The disk was full, and can fill up again. No size limit applies to {topics} ({bytes}).")},
-              .fix = {.how = TR("Set retention.bytes on the large topics.")},
-              .steps = {{TR("To keep the disk from filling up again, limit the partitions of {topics} to their "
-                            "present size."),
-                         "{command}",
-                         TR("The oldest records beyond that size from then on, on all replicas, even unread ones."),
-                         StepSpec::OnCluster}}}},
+     .text =
+         {.message = {TR(
+              "The disk was full, and can fill up again. These files show no size limit for {topics} ({bytes}).")},
+          .fix = {.how = TR("Set retention.bytes on the large topics.")},
+          .steps = {{TR("To keep the disk from filling up again, limit the partitions of {topics} to the size of "
+                        "the largest one here. Raise the limits if other brokers have larger partitions."),
+                     "{command}",
+                     TR("The oldest records of each partition that exceeds its limit, now or later, even unread ones."),
+                     StepSpec::OnCluster}}}},
     {.info = {"fs-disk-full", Depth::Glance, TR("Low disk space"),
               TR("Startup writes indexes, producer snapshots and checkpoints, so a full disk takes the log directory "
                  "offline. Since Kafka 4.0, log recovery can also empty a segment if it cannot write a snapshot."),

@@ -344,8 +344,8 @@ CORE_TABLE CheckRow kRootRows[] = {
           {.variant = "of-other-node",
            .cause = TR("The volume, or a snapshot of it, was attached to the wrong host."),
            .fix = {RepairVerb::Propose, false, kMountRightVolume},
-           .steps = {{.text = TR("Do not start a broker on these files. The node ID {here} is another broker's, so "
-                                 "the settings must keep their own ID, or get it back."),
+           .steps = {{.text = TR("Do not start a broker on these files. Node ID {here} belongs to another broker. "
+                                 "If you have set it on this host, undo that."),
                       .kind = StepSpec::Hold},
                      replacingLogDir({kMountRightVolume}),
                      kCheckStep}}}},

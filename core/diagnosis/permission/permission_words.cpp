@@ -108,7 +108,7 @@ Text whatIsUnproven(const PermittedBrokers& brokers)
 Text remarkOnLastingProblem(const PermittedBrokers& brokers)
 {
     return std::ranges::any_of(brokers, &BrokerPermission::keepsProblem)
-               ? sentence(TR("The problem stays until it is repaired."))
+               ? sentence(TR("Any problem that is left stays after the start."))
                : Text();
 }
 

@@ -44,6 +44,10 @@ final class NamedLoss {
             acknowledged.entries.stream()
                 .filter(each -> each.partition().toString().equals(partition) && each.offset() >= Long.parseLong(end.group(2)))
                 .forEach(each -> named.add(partition, each.offset(), each.offset()));
+            if (hasFailedWrite) { // its offset is in no ledger
+                lost.of(partition).stream().filter(offset -> offset >= Long.parseLong(end.group(2)))
+                    .forEach(offset -> named.add(partition, offset, offset));
+            }
         }
         Support.require(named.equals(lost), "the closing report names %s as lost instead of %s", named, lost);
 

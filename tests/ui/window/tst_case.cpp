@@ -901,9 +901,9 @@ private Q_SLOTS:
     {
         const QString copy = bench_->demo() + u"-unproven"_s;
         test::copyTree(test::fixture("situations/31-one-damage-among-fifty-empty-partitions"), copy.toStdString());
-        QVERIFY(QDir(copy).mkdir(u"kafka-logs/backups"_s));
+        QVERIFY(QDir(copy).mkdir(u"kafka-logs/lost+found"_s)); // a fix by hand, which ends with a check
         open(copy);
-        QVERIFY(QDir(copy).rename(u"kafka-logs/backups"_s, u"kafka-logs/old_copy"_s));
+        QVERIFY(QDir(copy).rename(u"kafka-logs/lost+found"_s, u"kafka-logs/old_copy"_s));
         click(u"step.check"_s);
         QTRY_VERIFY(shows(u"old_copy"_s) && shows(u"FATAL"_s));
         const ui::ProblemList& problems = window().overview()->answer().problems();

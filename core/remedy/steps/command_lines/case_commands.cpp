@@ -125,6 +125,14 @@ std::string withLanguageOption(std::string command, std::string_view language)
     return command;
 }
 
+Command withPartitionOptions(Command command, const std::set<std::string>& partitions)
+{
+    for (const std::string& partition : partitions) {
+        command.add("--partition %1", {word::value(partition)});
+    }
+    return command;
+}
+
 std::string rawName(std::string_view escaped)
 {
     std::string raw;
@@ -282,12 +290,8 @@ std::string CaseCommands::backupWords() const
 
 Command CaseCommands::checkOf(const std::set<std::string>& partitions) const
 {
-    Command command("seglens check %1", {word::paths(movedTo_.empty() ? paths() : pathsOfWholeLogDirs())});
-    for (const std::string& partition : partitions) {
-        command.add("--partition %1", {word::value(partition)});
-    }
-
-    command.addOptions(peerCopyWordsOfCheck(case_));
+    const Command check("seglens check %1", {word::paths(movedTo_.empty() ? paths() : pathsOfWholeLogDirs())});
+    Command command = withPartitionOptions(check, partitions).addOptions(peerCopyWordsOfCheck(case_));
 
     const StartOptions& given = case_.given();
     const std::string now = given.now ? std::to_string(given.now->value) : "";

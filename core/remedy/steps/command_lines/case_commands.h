@@ -87,4 +87,6 @@ private:
     std::map<std::size_t, std::string> movedTo_; // by log dir
 };
 
+Command withPartitionOptions(Command command, const std::set<std::string>& partitions);
+
 } // namespace core

@@ -52,14 +52,6 @@ bool namesOnlyPartitions(const Case& subject)
                                 [](const CaseInput& input) { return input.opened.what == Opened::What::LogDir; });
 }
 
-Command withPartitionOptions(Command command, const std::set<std::string>& partitions)
-{
-    for (const std::string& partition : partitions) {
-        command.add("--partition %1", {word::value(partition)});
-    }
-    return command;
-}
-
 /// Returns the repair as rebuilds of single segments if those do, and with `namesPartitions` else for its partitions.
 Actions narrowedRepair(Action repair, const CaseFacts& ofCase, bool namesPartitions)
 {

@@ -145,7 +145,7 @@ void addStartProofs(std::span<StepBroker> brokers, const CaseFacts& ofCase, cons
         }
         proof.previewsAfterRepair = isForOrigin && !reliesOnLeader(ofCase, i);
 
-        // The repair of a copy only says that it proves nothing, and that of a part sends the user to the preview.
+        // The repair of a copy, or of a lone partition, only says that it proves no start.
         const auto isWholeOriginal = [&](std::size_t logDir) {
             const CaseLogDir& files = subject.logDirs()[logDir];
             return isForOrigin || (!files.onlyDirs() && !isKnownCopy(files));

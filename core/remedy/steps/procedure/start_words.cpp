@@ -102,15 +102,15 @@ public:
         }
         addStartSaying(sentence(words, {wording_.names(waiting)})).brokers = waiting;
         addWayWithoutLeaders(basis);
-        if (basis.awaitsRepair) {
-            addFirstCaveat(actions_.back(), caveat::kRepairMustAllowStart.text);
+        if (basis.awaitsRepair) { // the first start must wait for it
+            addFirstCaveat(actions_.front(), caveat::kRepairMustAllowStart.text);
         }
     }
 
 private:
     bool isPlain() const { return start_.role == StepRole::PlainStart; }
 
-    /// If these are the whole cluster, no other leader can come. The check before the start has then seen all replicas.
+    /// If these are the whole cluster, no other leader can come. The gate before the start has then seen all replicas.
     bool areAllCheckedTogether(const BrokerIndexes& waiting) const
     {
         const std::span<const StepBroker> places = wording_.places;
@@ -168,7 +168,7 @@ private:
         }
     }
 
-    /// A gate that only prepares the last one, as by saving a file, says nothing to wait for.
+    /// A gate that only prepares the last one, as by writing a result, says nothing to wait for.
     void putConditionOnGates(const char* condition)
     {
         for (Action& gate : actions_) {

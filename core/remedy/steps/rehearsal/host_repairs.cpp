@@ -398,10 +398,11 @@ private:
         }
 
         RepairRequest request = requestFor(needs);
-        if (namesPartitions || !isLoneBroker()) {
-            request.partitions = namesPartitions ? partitions : std::set<std::string>();
+        if (namesPartitions) {
+            request.partitions = partitions;
         }
-        if (!isLoneBroker()) {
+        if (!isLoneBroker()) { // the tried command was for all hosts
+            request.partitions = namesPartitions ? partitions : std::set<std::string>();
             request.ids = findingIdsFor(request);
         }
 

@@ -377,10 +377,7 @@ Actions give::lookForCopy(const IncidentFacts& incident)
     Command command = ofCase.commands().isForOrigin()
                           ? hostOfCase(ofCase.commands(), 0).onAllFiles(Command("seglens repair")).add("--lossless")
                           : ofCase.commands().repair(ofCase.commands().request());
-    for (const std::string& partition : look.partitions) {
-        command.add("--partition %1", {word::value(partition)});
-    }
-    command.add("--replica %1", {word::path("COPY")});
+    command = withPartitionOptions(command, look.partitions).add("--replica %1", {word::path("COPY")});
     if (ofCase.commands().isForOrigin()) {
         restore.hostOfBroker = 0;
         command = hostOfCase(ofCase.commands(), 0).placed(command);

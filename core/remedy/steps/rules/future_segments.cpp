@@ -30,7 +30,7 @@ Actions give::deleteFutureSegments(const IncidentFacts& incident)
         return steps;
     }
     const Action deletion{
-        .advice = sentence(TR("To free about %1, delete the records of %2 up to the future timestamps "
+        .advice = sentence(TR("To free about %1 on each replica, delete the records of %2 up to the future timestamps "
                               "while the broker runs."),
                            {arg::fileSize(static_cast<std::uint64_t>(bytes)), partitionDirsPhrase(dirs)}),
         .loses = sentence(TR("Up to %1 records that may not have expired, on all replicas."), {arg::count(records)}),

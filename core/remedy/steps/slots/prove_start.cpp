@@ -5,6 +5,7 @@
 //   nothing shows the peers                        OthersLead
 //   a preview that cannot see the peers            AwaitedOwnStartup
 //   a preview that sees all                        AwaitedPermission
+//   the same, after a repair                       AwaitedRepair
 //   nothing more                                   ShownSafe
 //
 // A start has one gate. A repair ends with the answer of the preview, so none follows it, and no check precedes either.
@@ -105,7 +106,7 @@ public:
             const bool canBeToldApart = holdsForAll(&StartProver::hasName);
             return {start_, OthersLead{.gates = awaitsRepair ? Actions() : previewsOf(previewed, /*stopsReader=*/true),
                                        .free = canBeToldApart ? those(&StartProver::arePeersShown) : BrokerIndexes(),
-                                       .awaitsRepair = awaitsRepair && !previewed.empty()}};
+                                       .awaitsRepair = awaitsRepair}};
         }
 
         if (previewed.empty() && (!awaitsRepair || before_.isForOrigin)) {
@@ -305,14 +306,14 @@ void addProvenStart(Procedure& procedure, Action start)
 
     const bool isJudgedByRepair = StartProver(procedure, start).isJudgedByRepair();
     const Start proven = provenStart(procedure, std::move(start));
-    const bool followsCheck = !procedure.gate.empty() && procedure.gate.back().what.is<act::CheckAgain>();
+    const auto followsCheck = [&gate = procedure.gate] {
+        return !gate.empty() && gate.back().what.is<act::CheckAgain>();
+    };
     const bool hasOwnGate = isJudgedByRepair || !proven.gates().empty();
-    if (followsCheck && hasOwnGate && !awaitsStepsOfCheck(actionsOf(procedure))) {
+    if (followsCheck() && hasOwnGate && !awaitsStepsOfCheck(actionsOf(procedure))) {
         procedure.gate.pop_back();
-        procedure.starts.push_back(proven);
-        return;
     }
-    if (!followsCheck || proven.action().kind != StepSpec::Start ||
+    if (!followsCheck() || proven.action().kind != StepSpec::Start ||
         !std::holds_alternative<ShownSafe>(proven.basis())) {
         procedure.starts.push_back(proven);
         return;

@@ -38,8 +38,8 @@ private Q_SLOTS:
     void aSafeStartMentionsTheProblemThatStays()
     {
         const DemoBroker demo;
-        const std::string wrong = answerAgainst("roker 1 can be started", "before you start") +
-                                  answerAgainst("he problem stays", "Do not start");
+        const std::string wrong =
+            answerAgainst("roker 1 can be started", "before you start") + answerAgainst(" stays", "Do not start");
         QVERIFY2(wrong.empty(), wrong.c_str());
 
         const std::string repaired = StepBench::run("repair data --yes").out;

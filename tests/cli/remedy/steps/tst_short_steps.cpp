@@ -52,7 +52,7 @@ private Q_SLOTS:
             }
         }
         QVERIFY2(repairs > 0, qPrintable(report));
-        QVERIFY(!mentions(bench.run("check case/data --source crashed --json").out, "log-torn-tail"));
+        QCOMPARE(fs::file_size("case/data/clicks-0/00000000000000032310.log"), 847'872U - 3'115U);
     }
 
     void movedLogsAreRestoredFromTheirFolder()
@@ -66,6 +66,16 @@ private Q_SLOTS:
         const CliRun repair = bench.run("repair case/data --lossless --partition clicks-0 --replica moved --yes");
         QVERIFY2(repair.exitCode == 0, repair.err.c_str());
         QVERIFY(readFile("case/data/clicks-0" + log) == original);
+    }
+
+    void aRestoreFromACopyEndsWithThePermission()
+    {
+        const StepBench bench;
+        copyTree(sourceDir() + "/resources/demo", "data");
+        moveOldLogs("data/orders-0", "moved", 1);
+
+        const std::string output = bench.run("repair data --partition orders-0 --replica moved --yes").out;
+        QVERIFY2(mentions(output, "\nBroker 1 can be started."), output.c_str());
     }
 
     void logsThatDoNotFitTheIndexesAreNotRestored()
