@@ -205,8 +205,8 @@ public:
         reportWipedHosts(logDirs_, localIncidents_, causes);
         reportWronglyFormattedHosts(logDirs_, localIncidents_, causes);
         const std::set<std::size_t> withOthersFiles = reportMisplacedVolumes(logDirs_, localIncidents_, causes);
-        // No order of starts helps until the other voters can elect a leader.
-        if (!reportLostQuorums(logDirs_, findings, localIncidents_, causes)) {
+        // No order of starts helps until the other voters can elect a leader, and each host has its own files.
+        if (!reportLostQuorums(logDirs_, findings, localIncidents_, causes) && withOthersFiles.empty()) {
             reportForgottenElections(logDirs_, localIncidents_, causes);
         }
         reportOutdatedVoters(logDirs_, causes, report_.hosts);

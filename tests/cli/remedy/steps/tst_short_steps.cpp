@@ -115,6 +115,13 @@ private Q_SLOTS:
         QVERIFY2(mentions(steps, "Mount this host's own volume") && !mentions(steps, "node.id="), steps.c_str());
     }
 
+    void theOrderOfResultsDoesNotDecideWhoHasTheId()
+    {
+        const StepsCase bench("snapshot-of-another-broker");
+        QCOMPARE(stepKinds(stepsOfCommand("report --from case/kafka-3.jsonl case/kafka-2.jsonl case/kafka-1.jsonl")),
+                 "hold advice check");
+    }
+
     void rebuiltIndexesLeaveNothingToDoByHand()
     {
         const StepsCase bench("no-indexes-by-hand");
