@@ -103,8 +103,8 @@ struct Command {
     Tool tool = Tool::None;
     std::string verb = {}; // of Seglens, such as "repair", or else the program: "kafka-topics" or "mv"
     User user = User::Broker;
-    CommandWords words = {};        // for Seglens and the collector, those after the verb; otherwise all
-    std::string outputFile = {};    // gets the standard output, and is opened by whoever types the command
+    CommandWords words = {};                   // for Seglens and the collector, those after the verb; otherwise all
+    std::string outputFile = {};               // gets the standard output, and is opened by whoever types the command
     std::shared_ptr<const Command> input = {}; // its output is piped in; it has a user and a place of its own
     std::vector<Command> then = {}; // the rest of a chain, which runs as this command's user and in its place
     bool beginsAction = false;

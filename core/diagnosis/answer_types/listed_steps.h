@@ -14,8 +14,8 @@ namespace core {
 
 struct ListedStep {
     std::string number = {};
-    Text heading = {};             // set where the host changes
-    std::vector<Step> places = {}; // at least one; the first has the words for all
+    Text heading = {};              // set where the host changes
+    std::vector<Step> places = {};  // at least one; the first has the words for all
     std::vector<Step> sequels = {}; // the further parts of the same job, each with its own words and command
     Text setUp = {};                // those notes of Step::setUp that no earlier step has
 

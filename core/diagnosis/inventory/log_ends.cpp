@@ -24,7 +24,7 @@ enum class WalkTo : std::uint8_t { FirstDataBatch, LastDataBatch };
 
 struct FoundDataBatch {
     BatchHeader header;
-    bool walkWasCutShort = false; // so later data batches may follow
+    bool walkWasCutShort = false;             // so later data batches may follow
     std::optional<TimestampMs> earliest = {}; // of a first batch and those right after it
 };
 
