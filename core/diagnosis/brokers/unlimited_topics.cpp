@@ -71,6 +71,25 @@ std::string limitingSettings(std::uint64_t largestBytes, const Settings& setting
                : fmt::format("retention.bytes={}", limit);
 }
 
+/// A limit holds for the whole topic, so the other log dirs of the case count too. `topics` are those of `logDir`.
+Command commandToLimit(const std::vector<std::string>& names, const std::map<std::string, TopicOnDisk>& topics,
+                       const Case& subject, std::size_t logDir)
+{
+    std::map<std::string, std::uint64_t> largestBytes;
+    for (std::size_t i = 0; i < subject.logDirs().size(); ++i) {
+        for (const auto& [name, topic] : i == logDir ? topics : topicsOnDisk(subject, i)) {
+            largestBytes[name] = std::max(largestBytes[name], topic.largestBytes);
+        }
+    }
+
+    Command command;
+    for (const std::string& name : names) {
+        const Settings settings = subject.brokerOf(logDir).settingsOf(name);
+        command.andThen(alterTopicCommand(name, limitingSettings(largestBytes.at(name), settings)));
+    }
+    return command;
+}
+
 } // namespace
 
 std::optional<Finding> checkUnlimitedTopics(const Case& subject, std::size_t logDir)
@@ -84,32 +103,23 @@ std::optional<Finding> checkUnlimitedTopics(const Case& subject, std::size_t log
         usedBytes = std::max(usedBytes, disk->capacityBytes - std::min(disk->capacityBytes, disk->freeBytes));
     }
 
-    std::map<std::string, std::uint64_t> largestInCase;
-    for (std::size_t i = 0; i < subject.logDirs().size(); ++i) {
-        for (const auto& [name, topic] : i == logDir ? topics : topicsOnDisk(subject, i)) {
-            largestInCase[name] = std::max(largestInCase[name], topic.largestBytes);
-        }
-    }
-
     constexpr std::uint64_t kTellingPart = 10; // a tenth of the disk
     std::vector<std::string> names;
     std::uint64_t bytes = 0;
-    Command command;
     for (const auto& [name, topic] : topics) {
         if (topic.bytes <= usedBytes / kTellingPart || name.starts_with("__")) {
             continue;
         }
-        const Settings settings = subject.brokerOf(logDir).settingsOf(name);
-        if (growsWithoutLimit(subject.logDirs()[logDir], topic, settings)) {
+        if (growsWithoutLimit(subject.logDirs()[logDir], topic, subject.brokerOf(logDir).settingsOf(name))) {
             names.push_back(name);
             bytes += topic.bytes;
-            command.andThen(alterTopicCommand(name, limitingSettings(largestInCase.at(name), settings)));
         }
     }
     if (bytes <= usedBytes / 2) {
         return std::nullopt;
     }
 
+    const Command command = commandToLimit(names, topics, subject, logDir);
     FindingDraft finding("disk-topics-unlimited", Severity::Info);
     finding.logDir = static_cast<std::uint32_t>(logDir);
     finding.phrase("topics", namesPhrase(names)).fact("bytes", bytes).phrase("command", commandFact(command));

@@ -398,11 +398,13 @@ private:
         }
 
         RepairRequest request = requestFor(needs);
+        const bool wasTriedForAllHosts = !isLoneBroker();
         if (namesPartitions) {
             request.partitions = partitions;
+        } else if (wasTriedForAllHosts) {
+            request.partitions.clear();
         }
-        if (!isLoneBroker()) { // the tried command was for all hosts
-            request.partitions = namesPartitions ? partitions : std::set<std::string>();
+        if (wasTriedForAllHosts) {
             request.ids = findingIdsFor(request);
         }
 
