@@ -41,6 +41,10 @@ private Q_SLOTS:
         const std::string wrong =
             answerAgainst("roker 1 can be started", "before you start") + answerAgainst(" stays", "Do not start");
         QVERIFY2(wrong.empty(), wrong.c_str());
+        QVERIFY(mentions(StepBench::run("preview data").out, "Any problem that is left stays after the start."));
+        for (const char* const command : {"check data", "report data -o -", "report --from host.jsonl"}) {
+            QVERIFY2(mentions(StepBench::run(command).out, "but the problem stays"), command);
+        }
 
         const std::string repaired = StepBench::run("repair data --yes").out;
         QVERIFY2(mentions(repaired, "Broker 1 can be started.") && !mentions(repaired, "stays"), repaired.c_str());
