@@ -121,6 +121,7 @@ CORE_TABLE EventRow kEventRows[] = {
                   "] Updating cluster configuration", "Creating new QuorumController"}},
     {.event = RunEvent::PrintsVersion,
      .patterns = {"Kafka version: ", "Kafka version : ", "environment:java.class.path=*kafka_2."}},
+    {.event = RunEvent::PrintsClock, .patterns = {"Kafka startTimeMs: "}},
 };
 
 } // namespace

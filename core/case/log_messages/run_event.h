@@ -47,6 +47,7 @@ enum class RunEvent : std::uint8_t {
     PrintsSettings,
     PrintsTopic,
     PrintsVersion,
+    PrintsClock,   // the time in ms since 1970, which gives the time zone of the log
     PrintsHistory, // a deletion, or the dynamic settings of a broker (logged_history.h)
 
     // Background work that should come to an end (endless_work.h).

@@ -319,6 +319,7 @@ void LogEntryReader::endEntry()
     // What the entry means for the run. An event of one partition, such as the loading of its log, is stored under that
     // partition. The run then only learns that the broker has logs (RunEvent::HasLogs), or nothing. Next, the level and
     // the stack trace may overrule the words: a FATAL line ends the run, and an INFO line never does.
+    const bool truncates = found.event == RunEvent::TruncatesLog;
     if (isPartitionEvent(found.event)) {
         found.event = runs_.takePartitionEvent(found, entry_, digest_);
     } else if (isBackgroundWork(found.event)) {
@@ -326,6 +327,7 @@ void LogEntryReader::endEntry()
         found.event = RunEvent::None;
     }
     found.event = eventInContext(found.event, entry_, digest_);
+    milestones_.takeEntry(entry_, found, truncates);
     if (found.event != RunEvent::None) {
         takeEvent(found.event);
     }
@@ -336,15 +338,17 @@ void LogEntryReader::endEntry()
     }
 
     // What it means for the user.
+    const RunEvent event = found.event;
     found.message = messageInContext(found, entry_, digest_, runs_);
     if (found.message != nullptr) {
         counter_.countKnown(std::move(found), entry_, runs_, digest_);
-    } else if (isErrorEntry(found.event)) {
+    } else if (isErrorEntry(event)) {
         MatchCounter::countUnknown(std::move(found), entry_, runs_, digest_);
     }
 
     // `level` stays for lines without one. `frames` stays too, but is only read for an entry with an exception, and
     // readLine() clears it at each exception.
+    milestones_.keepAsLast(entry_, event, /*hasNamedNode=*/lastLineWithNodeId_ > 0);
     entry_.text.clear();
     entry_.causeStart = 0;
     entry_.hasException = false;
@@ -385,6 +389,8 @@ void LogEntryReader::takeEvent(RunEvent event)
         return;
     case RunEvent::PrintsVersion:
         takeRelease(releaseInEntry(entry_.text));
+        return;
+    case RunEvent::PrintsClock: // only the milestones need it
         return;
     case RunEvent::PrintsIdentity:
         digest_.identity.takeEntry(entry_.text);
@@ -468,6 +474,7 @@ LogDigest LogEntryReader::finish()
     endEntry();
     notePrintedLogDirs(digest_);
     MatchCounter::keepOneNamePerMessage(digest_);
+    milestones_.finishInto(digest_);
 
     // The starts of several brokers would look like the restarts of one, so only their failures are kept.
     if (mixesBrokers_) {

@@ -4,6 +4,7 @@
 
 #include "core/case/server_log/logged_history.h"
 #include "core/case/server_log/match_counter.h"
+#include "core/case/server_log/milestones.h"
 
 namespace core {
 
@@ -61,6 +62,7 @@ private:
     RunTracker runs_;
     MatchCounter counter_;
     LoggedHistoryReader history_;
+    MilestoneReader milestones_;
 
     std::int64_t line_ = 0;
     std::int64_t reversedLine_ = 0;

@@ -147,6 +147,25 @@ struct CleanerPasses {
     LogBurst passes = {};
 };
 
+/// A line that can be marked on an axis of time (milestones.h).
+struct LogMilestone {
+    enum class Kind : std::uint8_t {
+        Ready,
+        Stop,
+        Failure,
+        Truncation,
+        LastLine // before a start, or of the file
+    };
+    Kind kind = Kind::Ready;
+    LogQuote quote = {};
+};
+
+/// From this time of a log on, its times are so far ahead of UTC.
+struct LoggedZone {
+    std::int64_t since = 0;
+    std::int64_t aheadMs = 0;
+};
+
 struct LogDigest {
     struct Event {
         LogMoment at;
@@ -178,6 +197,10 @@ struct LogDigest {
     std::map<std::string, std::vector<PartitionEvent>> partitionEvents = {}; // the latest of each partition
     std::vector<TopicEvent> history = {};                                    // see logged_history.h
     std::map<std::int32_t, std::int64_t> readyTimes = {}; // when each node last became ready, also if it `mixesBrokers`
+
+    // For a graph of its time.
+    std::vector<LogMilestone> milestones = {};
+    std::vector<LoggedZone> zones = {};
 
     // Its background work, by partition.
     std::map<std::string, CoordinatorLoad> coordinatorLoads = {};

@@ -29,6 +29,8 @@ struct LogStory {
     std::map<std::string, std::map<std::string, std::string>> topics = {}; // their own settings, by topic and name
     bool usesZooKeeper = false;
     std::vector<LoggedRun> runs = {};
+    std::vector<LogMilestone> milestones = {}; // in no particular order, like the zones
+    std::vector<LoggedZone> zones = {};
     std::vector<PrintedLogDirs> logDirs = {}; // oldest first
 
     // The moments that a line is held against. Each is that of no line if the log does not show it.

@@ -58,25 +58,6 @@ std::string_view withoutPackage(std::string_view exception)
     return lastDot == std::string_view::npos ? exception : exception.substr(lastDot + 1);
 }
 
-void makeQuoteSafe(LogQuote& quote, const LogMessage& message, const std::string& source)
-{
-    std::string_view text = withoutContext(withoutLogger(withoutBlanks(quote.text)));
-    std::string_view cause = withoutPackage(quote.cause);
-
-    // Kafka logs some exceptions without any words of its own, as in "ERROR  (kafka.Kafka$)". The exception is then
-    // quoted as the text. withoutLogger() looks for a blank before the bracket, and that blank was trimmed, so the
-    // logger can still be there.
-    const bool isOnlyLogger = text.starts_with("(kafka.") && text.ends_with(')');
-    if (!cause.empty() && (text.empty() || isOnlyLogger)) {
-        text = std::exchange(cause, {});
-    }
-
-    // decisiveWords() are the words by which the message was recognised, and a shortened quote must keep them.
-    quote.text = safeQuote(text, decisiveWords(message, text));
-    quote.cause = safeQuote(cause, decisiveWords(message, cause));
-    quote.source = source;
-}
-
 Text positionOfQuote(const LogQuote& quote)
 {
     constexpr std::size_t kUpToSeconds = 19; // of "2025-03-04 10:00:00"
@@ -126,14 +107,36 @@ Text sentencesAsOneText(const std::vector<Text>& sentences)
     return all;
 }
 
+void makeQuoteSafe(LogQuote& quote, const LogMessage* message, const std::string& source)
+{
+    std::string_view text = withoutContext(withoutLogger(withoutBlanks(quote.text)));
+    std::string_view cause = withoutPackage(quote.cause);
+
+    // Kafka logs some exceptions without any words of its own, as in "ERROR  (kafka.Kafka$)". The exception is then
+    // quoted as the text. withoutLogger() looks for a blank before the bracket, and that blank was trimmed, so the
+    // logger can still be there.
+    const bool isOnlyLogger = text.starts_with("(kafka.") && text.ends_with(')');
+    if (!cause.empty() && (text.empty() || isOnlyLogger)) {
+        text = std::exchange(cause, {});
+    }
+
+    // decisiveWords() are the words by which the message was recognised, and a shortened quote must keep them.
+    const auto madeSafe = [message](std::string_view words) {
+        return message != nullptr ? safeQuote(words, decisiveWords(*message, words)) : safeQuote(words);
+    };
+    quote.text = madeSafe(text);
+    quote.cause = madeSafe(cause);
+    quote.source = source;
+}
+
 void makeQuotesSafe(LogMatch& match, const std::string& source)
 {
-    makeQuoteSafe(match.last, *match.message, source);
+    makeQuoteSafe(match.last, match.message, source);
     for (LogQuote& quote : match.byPartition) {
-        makeQuoteSafe(quote, *match.message, source);
+        makeQuoteSafe(quote, match.message, source);
     }
     if (match.ending) {
-        makeQuoteSafe(*match.ending, *match.message, source);
+        makeQuoteSafe(*match.ending, match.message, source);
     }
 }
 

@@ -5,7 +5,9 @@
 
 namespace core {
 
-/// Shortens the quotes of a match, masks their secrets, and gives them the name of their file.
+/// Shortens a quote, masks its secrets, and gives it the name of its file. `message` is null if the line is none.
+void makeQuoteSafe(LogQuote& quote, const LogMessage* message, const std::string& source);
+/// The same for all quotes of a match.
 void makeQuotesSafe(LogMatch& match, const std::string& source);
 
 /// Marks the words of a log as an argument of a text, so that quotesIn() finds them.

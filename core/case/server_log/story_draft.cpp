@@ -142,6 +142,8 @@ StoryDraft draftOfLogs(std::vector<const LogDigest*> logs)
     for (const LogDigest* log : draft.logs) {
         addLog(draft, *log);
         events.insert(events.end(), log->events.begin(), log->events.end());
+        std::ranges::copy(log->milestones, std::back_inserter(draft.story.milestones));
+        std::ranges::copy(log->zones, std::back_inserter(draft.story.zones));
     }
     draft.runs = runsOf(std::move(events));
 
