@@ -2,16 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="en" sourcelanguage="en">
 <context>
-    <name>core</name>
-    <message numerus="yes">
-        <source>Restore %n records from %1…</source>
-        <translation>
-            <numerusform>Restore %n record from %1…</numerusform>
-            <numerusform>Restore %n records from %1…</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>ui::AbsencePanel</name>
     <message numerus="yes">
         <source>Retention deletes the oldest segment first, and %Ln older segment(s) remain.</source>
@@ -65,6 +55,16 @@
         <translation>
             <numerusform>%Ln key in all.</numerusform>
             <numerusform>%Ln keys in all.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::CountsPanel</name>
+    <message numerus="yes">
+        <source>%Ln value(s)</source>
+        <translation>
+            <numerusform>%Ln value</numerusform>
+            <numerusform>%Ln values</numerusform>
         </translation>
     </message>
 </context>
@@ -260,6 +260,7 @@
     </message>
     <message numerus="yes">
         <source>%1 in the bytes of %Ln segment(s)</source>
+        <extracomment>%1 is &quot;1 of 6&quot; or &quot;6 matches&quot;</extracomment>
         <translation>
             <numerusform>%1 in the bytes of %Ln segment</numerusform>
             <numerusform>%1 in the bytes of %Ln segments</numerusform>
@@ -508,14 +509,7 @@
     </message>
 </context>
 <context>
-    <name>ui::TopicTimeline</name>
-    <message numerus="yes">
-        <source>%Ln match(es)</source>
-        <translation>
-            <numerusform>%Ln match</numerusform>
-            <numerusform>%Ln matches</numerusform>
-        </translation>
-    </message>
+    <name>ui::TrafficView</name>
     <message numerus="yes">
         <source>%Ln partition(s)</source>
         <translation>
@@ -535,6 +529,13 @@
         <translation>
             <numerusform>%Ln record</numerusform>
             <numerusform>%Ln records</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 and %Ln more</source>
+        <translation>
+            <numerusform>%1 and %Ln more</numerusform>
+            <numerusform>%1 and %Ln more</numerusform>
         </translation>
     </message>
 </context>

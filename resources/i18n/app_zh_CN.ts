@@ -33517,6 +33517,128 @@
         <source>Run seglens check again to get the remaining steps.</source>
         <translation>再次运行 seglens check 以获得其余步骤。</translation>
     </message>
+    <message>
+        <source>There are more than %1 different values, so the counts are approximate. Only frequent values are listed, and no other has more than %2 records.</source>
+        <translation>不同的值超过 %1 个，因此计数是近似值。只列出常见的值，其他任何值的消息都不超过 %2 条。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n records could not be decoded, and count as having no value.</source>
+        <translation>
+            <numerusform>%n 条消息无法解码，按没有值计。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Epoch %1</source>
+        <translation>Epoch %1</translation>
+    </message>
+    <message>
+        <source>Leader epoch %1 of %2 begins at offset %3.</source>
+        <translation>%2 的 Leader Epoch %1 从偏移量 %3 开始。</translation>
+    </message>
+    <message>
+        <source>In %1, it committed offset %2 after offset %3.</source>
+        <translation>在 %1 中，它在偏移量 %3 之后提交了偏移量 %2。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more commits did the same.</source>
+        <translation>
+            <numerusform>另有 %n 次提交也是如此。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Group %1 went back by %2</source>
+        <translation>消费者组 %1 回退了 %2</translation>
+    </message>
+    <message>
+        <source>Group %1 went ahead by %2</source>
+        <translation>消费者组 %1 前跳了 %2</translation>
+    </message>
+    <message>
+        <source>SHARE</source>
+        <translation>占比</translation>
+    </message>
+    <message>
+        <source>TIME</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>(none)</source>
+        <translation>（无）</translation>
+    </message>
+    <message>
+        <source>None of the records has a value for %1.</source>
+        <translation>没有任何消息带有 %1 的值。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n records have no valid timestamp, and are left out.</source>
+        <translation>
+            <numerusform>%n 条消息没有有效的时间戳，未计入。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>--count-by cannot be combined with --count or --payload raw</source>
+        <translation>--count-by 不能与 --count 或 --payload raw 同时使用</translation>
+    </message>
+    <message>
+        <source>--count-by needs a name, such as status, header.source, key or time:5m</source>
+        <translation>--count-by 需要一个名称，例如 status、header.source、key 或 time:5m</translation>
+    </message>
+    <message>
+        <source>--count-by time needs an interval, as in time:30s, time:5m or time:1h; for a field of that name, use value.time</source>
+        <translation>--count-by time 需要一个间隔，例如 time:30s、time:5m 或 time:1h；若指同名字段，请用 value.time</translation>
+    </message>
+    <message>
+        <source>more than %1 intervals have records; choose a longer interval, or a shorter time with --since and --until</source>
+        <translation>有消息的间隔超过 %1 个；请选择更长的间隔，或用 --since 和 --until 缩短时间范围</translation>
+    </message>
+    <message>
+        <source>Add --payload text to see the values instead of their hashes.</source>
+        <translation>加上 --payload text 可查看值本身，而不是其哈希。</translation>
+    </message>
+    <message>
+        <source>Count the records for each value of a field or header, or by key, producer, partition or an interval such as time:5m</source>
+        <translation>按字段或消息头的每个值统计消息数，也可按 key、producer、partition 或 time:5m 这样的间隔统计</translation>
+    </message>
+    <message>
+        <source>Broker %1 started</source>
+        <translation>broker %1 已启动</translation>
+    </message>
+    <message>
+        <source>The broker started</source>
+        <translation>broker 已启动</translation>
+    </message>
+    <message>
+        <source>Broker %1 stopped</source>
+        <translation>broker %1 已停止</translation>
+    </message>
+    <message>
+        <source>The broker stopped</source>
+        <translation>broker 已停止</translation>
+    </message>
+    <message>
+        <source>Broker %1 failed</source>
+        <translation>broker %1 出错退出</translation>
+    </message>
+    <message>
+        <source>The broker failed</source>
+        <translation>broker 出错退出</translation>
+    </message>
+    <message>
+        <source>%1 was truncated</source>
+        <translation>%1 被截断</translation>
+    </message>
+    <message>
+        <source>Broker %1 crashed</source>
+        <translation>broker %1 已崩溃</translation>
+    </message>
+    <message>
+        <source>The broker crashed</source>
+        <translation>broker 已崩溃</translation>
+    </message>
+    <message>
+        <source>It logged no shutdown before it started again at %1. Its last line is %2</source>
+        <translation>它在 %1 再次启动之前没有记录关闭。它的最后一行是 %2</translation>
+    </message>
 </context>
 <context>
     <name>ui::AbsenceCover</name>
@@ -35117,6 +35239,117 @@
     </message>
 </context>
 <context>
+    <name>ui::CountsPanel</name>
+    <message>
+        <source>(none)</source>
+        <translation>（无）</translation>
+    </message>
+    <message>
+        <source>(empty)</source>
+        <translation>（空）</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>Records</source>
+        <translation>消息</translation>
+    </message>
+    <message>
+        <source>Here</source>
+        <extracomment>the share of the listed records</extracomment>
+        <translation>列表中</translation>
+    </message>
+    <message>
+        <source>In the topic</source>
+        <translation>主题中</translation>
+    </message>
+    <message>
+        <source>In the partition</source>
+        <translation>分区中</translation>
+    </message>
+    <message>
+        <source>Share</source>
+        <translation>占比</translation>
+    </message>
+    <message>
+        <source>producer</source>
+        <translation>生产者</translation>
+    </message>
+    <message>
+        <source>partition</source>
+        <translation>分区</translation>
+    </message>
+    <message>
+        <source>header %1</source>
+        <translation>消息头 %1</translation>
+    </message>
+    <message>
+        <source>To list one partition, double-click its lane in the graph.</source>
+        <translation>要只列出一个分区，请在图中双击它的那一行。</translation>
+    </message>
+    <message>
+        <source>Use as Filter</source>
+        <translation>用作筛选条件</translation>
+    </message>
+    <message>
+        <source>Exclude</source>
+        <translation>排除</translation>
+    </message>
+    <message>
+        <source>over %1 values</source>
+        <translation>超过 %1 个值</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln value(s)</source>
+        <translation>
+            <numerusform>%Ln 个值</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Stopped. Choose the field again to count it.</source>
+        <translation>已停止。再次选择该字段即可重新统计。</translation>
+    </message>
+    <message>
+        <source>Counting…</source>
+        <translation>正在统计…</translation>
+    </message>
+    <message>
+        <source>Some data is corrupt or unreadable, so the counts may be wrong.</source>
+        <translation>部分数据已损坏或无法读取，计数可能有误。</translation>
+    </message>
+    <message>
+        <source>The %1 most frequent are listed.</source>
+        <translation>只列出最常见的 %1 个。</translation>
+    </message>
+    <message>
+        <source>The list has no records.</source>
+        <translation>列表中没有消息。</translation>
+    </message>
+    <message>
+        <source>Click a value to filter by it.</source>
+        <translation>点击某个值即可按它筛选。</translation>
+    </message>
+    <message>
+        <source>Fields</source>
+        <translation>字段</translation>
+    </message>
+    <message>
+        <source>Counts</source>
+        <translation>计数</translation>
+    </message>
+    <message>
+        <source>of</source>
+        <extracomment>between &quot;Counts&quot; and the name of a field</extracomment>
+        <translation>按</translation>
+    </message>
+    <message>
+        <source>Field to count by</source>
+        <translation>用于统计的字段</translation>
+    </message>
+</context>
+<context>
     <name>ui::DensityPlot</name>
     <message>
         <source>From offset %1</source>
@@ -35642,6 +35875,14 @@
     <message>
         <source>record with an unknown offset</source>
         <translation>偏移量未知的消息</translation>
+    </message>
+    <message>
+        <source>Count Its Values</source>
+        <translation>统计它的各个值</translation>
+    </message>
+    <message>
+        <source>Counts</source>
+        <translation>计数</translation>
     </message>
 </context>
 <context>
@@ -37321,6 +37562,14 @@
     </message>
 </context>
 <context>
+    <name>ui::ListedQuery</name>
+    <message>
+        <source>d MMM</source>
+        <extracomment>a day before a time, in QDate::toString() form, as in &quot;28 Dec&quot;</extracomment>
+        <translation>M月d日</translation>
+    </message>
+</context>
+<context>
     <name>ui::LogEvents</name>
     <message>
         <source>Broker %1</source>
@@ -37616,10 +37865,6 @@
         <translation>列表中没有该时间及之后的消息。</translation>
     </message>
     <message>
-        <source>All partitions, merged by time. Click a lane, or type a time into the Go field, to go there.</source>
-        <translation>所有分区已按时间合并。单击轨道，或在跳转框中输入时间，即可跳转。</translation>
-    </message>
-    <message>
         <source>Deleted</source>
         <extracomment>a switch that lists the deleted records too</extracomment>
         <translation>已删除</translation>
@@ -37647,6 +37892,18 @@
     <message>
         <source>No match in the readable records. Choose Bytes to search corrupt data too.</source>
         <translation>可读的消息中没有匹配项。选择“字节”可同时搜索损坏的数据。</translation>
+    </message>
+    <message>
+        <source>Count Values</source>
+        <translation>统计各个值</translation>
+    </message>
+    <message>
+        <source>Clear the selected time</source>
+        <translation>清除所选时间</translation>
+    </message>
+    <message>
+        <source>All partitions, merged by time. Click in the graph to go to a time, or drag to select one.</source>
+        <translation>所有分区按时间合并。在图中点击可跳到某个时间，拖动可选择一段时间。</translation>
     </message>
 </context>
 <context>
@@ -38223,6 +38480,10 @@ Uses Qt %1.</source>
     <message>
         <source>Fields and Bytes</source>
         <translation>字段与字节</translation>
+    </message>
+    <message>
+        <source>Counts</source>
+        <translation>计数</translation>
     </message>
 </context>
 <context>
@@ -41784,28 +42045,28 @@ Uses Qt %1.</source>
     </message>
 </context>
 <context>
-    <name>ui::TopicTimeline</name>
-    <message numerus="yes">
-        <source>%Ln match(es)</source>
-        <translation>
-            <numerusform>%Ln 个匹配项</numerusform>
-        </translation>
+    <name>ui::TopicTree</name>
+    <message>
+        <source>Sort By</source>
+        <translation>排序方式</translation>
+    </message>
+</context>
+<context>
+    <name>ui::TrafficSource</name>
+    <message>
+        <source>Reading the traffic</source>
+        <translation>正在读取流量</translation>
     </message>
     <message>
-        <source>Double-click to open the partition</source>
-        <translation>双击可打开该分区</translation>
+        <source>Counting the records in view</source>
+        <translation>正在统计视图中的消息</translation>
     </message>
+</context>
+<context>
+    <name>ui::TrafficView</name>
     <message>
         <source>Partition %1</source>
         <translation>分区 %1</translation>
-    </message>
-    <message>
-        <source>Partitions %1 to %2</source>
-        <translation>分区 %1 至 %2</translation>
-    </message>
-    <message>
-        <source>Time</source>
-        <translation>时间</translation>
     </message>
     <message>
         <source>No timestamps</source>
@@ -41820,24 +42081,9 @@ Uses Qt %1.</source>
         <translation>没有消息</translation>
     </message>
     <message>
-        <source> · active</source>
-        <extracomment>follows the name of the active segment</extracomment>
-        <translation> · 活跃</translation>
-    </message>
-    <message>
         <source>ddd d MMM</source>
         <extracomment>a day on the axis, in QDate::toString() form, as in &quot;Mon 28 Dec&quot;</extracomment>
         <translation>M月d日 ddd</translation>
-    </message>
-    <message>
-        <source>%1 to %2 %3 %4</source>
-        <extracomment>days of one month: %1 and %2 are their numbers, %3 is the month&apos;s short name, and %4 the year</extracomment>
-        <translation>%4年%3%1日至%2日</translation>
-    </message>
-    <message>
-        <source>%1 to %2</source>
-        <extracomment>two dates</extracomment>
-        <translation>%1 至 %2</translation>
     </message>
     <message numerus="yes">
         <source>%Ln partition(s)</source>
@@ -41850,18 +42096,6 @@ Uses Qt %1.</source>
         <translation>
             <numerusform>%Ln 个日志段</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Show all partitions</source>
-        <translation>显示所有分区</translation>
-    </message>
-    <message>
-        <source>Timeline of %1</source>
-        <translation>%1 的时间线</translation>
-    </message>
-    <message>
-        <source>Zoomed in</source>
-        <translation>已放大</translation>
     </message>
     <message>
         <source>Whole topic</source>
@@ -41879,15 +42113,6 @@ Uses Qt %1.</source>
         <source>Larger Lanes</source>
         <translation>放大各行</translation>
     </message>
-    <message>
-        <source>Double-click to show a lane for each</source>
-        <translation>双击可为每个分区显示一条轨道</translation>
-    </message>
-    <message>
-        <source>d MMM HH:mm:ss</source>
-        <extracomment>the time of the cursor in QDateTime::toString() form, as in &quot;2 Jan 20:22:47&quot;</extracomment>
-        <translation>M月d日 HH:mm:ss</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln record(s)</source>
         <translation>
@@ -41895,15 +42120,159 @@ Uses Qt %1.</source>
         </translation>
     </message>
     <message>
+        <source>Drag to select a time. The wheel zooms.</source>
+        <translation>拖动可选择一段时间，滚轮可缩放。</translation>
+    </message>
+    <message>
+        <source>Bytes</source>
+        <translation>字节</translation>
+    </message>
+    <message>
+        <source>Records</source>
+        <translation>消息</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>none found in server logs, leader epochs or groups</source>
+        <translation>在服务端日志、Leader Epoch 和消费者组中均未发现</translation>
+    </message>
+    <message>
+        <source>Zoom to These Events</source>
+        <translation>缩放到这些事件</translation>
+    </message>
+    <message>
+        <source>Traffic of %1</source>
+        <translation>%1 的流量</translation>
+    </message>
+    <message>
+        <source>lanes for the %1 busiest</source>
+        <translation>只显示最繁忙的 %1 个分区</translation>
+    </message>
+    <message>
+        <source>hatched bars are estimated</source>
+        <translation>带斜线的柱为估算值</translation>
+    </message>
+    <message>
+        <source>all</source>
+        <extracomment>the legend of the graph: all records, and those that match the filter</extracomment>
+        <translation>全部</translation>
+    </message>
+    <message>
+        <source>matches</source>
+        <translation>匹配</translation>
+    </message>
+    <message>
+        <source>Whole partition</source>
+        <translation>整个分区</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <extracomment>the time in view, and that of all records, as in &quot;2 h 18 min of 3 d&quot;</extracomment>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>Whole Partition</source>
+        <translation>整个分区</translation>
+    </message>
+    <message>
+        <source>Without Stray Timestamps</source>
+        <translation>不含离群的时间戳</translation>
+    </message>
+    <message>
+        <source>Zoom to the Selected Time</source>
+        <translation>缩放到所选时间</translation>
+    </message>
+    <message>
+        <source>Pauses and Events</source>
+        <translation>停顿和事件</translation>
+    </message>
+    <message>
+        <source>Bytes Instead of Records</source>
+        <translation>显示字节数而非消息数</translation>
+    </message>
+    <message>
+        <source>Count Exactly</source>
+        <translation>精确统计</translation>
+    </message>
+    <message>
+        <source>Pin the Graph to the Report</source>
+        <translation>将图固定到报告</translation>
+    </message>
+    <message>
+        <source>Zoom and options of the graph</source>
+        <translation>图的缩放和选项</translation>
+    </message>
+    <message>
+        <source>per %1</source>
+        <extracomment>below &quot;Records&quot; on the axis of a graph; %1 is &quot;min&quot;, or a length such as &quot;5 min&quot;</extracomment>
+        <translation>每%1</translation>
+    </message>
+    <message>
+        <source>about %1</source>
+        <extracomment>an estimate; %1 is &quot;1,134 records&quot; or &quot;2 MiB&quot;</extracomment>
+        <translation>约 %1</translation>
+    </message>
+    <message>
+        <source>%1, %2 match</source>
+        <extracomment>%1 is &quot;1,134 records&quot;, and %2 the number of those that match the filter</extracomment>
+        <translation>%1，%2 条匹配</translation>
+    </message>
+    <message>
+        <source>No records for %1</source>
+        <translation>%1内没有消息</translation>
+    </message>
+    <message>
+        <source>No records for about %1</source>
+        <translation>约 %1内没有消息</translation>
+    </message>
+    <message>
+        <source>%1, from %2 to %3 %4</source>
+        <extracomment>%1 is &quot;No records for 25 min&quot;, and %4 a time zone</extracomment>
+        <translation>%1，从 %2 到 %3 %4</translation>
+    </message>
+    <message>
+        <source>Corrupt data</source>
+        <translation>数据损坏</translation>
+    </message>
+    <message>
+        <source>Missing offsets</source>
+        <translation>缺少的偏移量</translation>
+    </message>
+    <message>
+        <source>Offsets without records, as after compaction</source>
+        <translation>没有消息的偏移量，例如日志压实之后</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 and %Ln more</source>
+        <translation>
+            <numerusform>%1，另有 %Ln 个</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The log does not show its time zone, so it is taken as UTC.</source>
+        <translation>该日志没有显示时区，因此按 UTC 处理。</translation>
+    </message>
+    <message>
+        <source>From %1 to %2 %3</source>
+        <extracomment>%3 is a time zone</extracomment>
+        <translation>从 %1 到 %2 %3</translation>
+    </message>
+    <message>
+        <source>%1 to %2 %3 %4</source>
+        <extracomment>days of one month: %1 and %2 are their numbers, %3 is the month&apos;s short name, and %4 the year</extracomment>
+        <translation>%4年%3%1日至%2日</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <extracomment>two dates</extracomment>
+        <translation>%1 至 %2</translation>
+    </message>
+    <message>
         <source>%1 offsets</source>
         <translation>%1 个偏移量</translation>
-    </message>
-</context>
-<context>
-    <name>ui::TopicTree</name>
-    <message>
-        <source>Sort By</source>
-        <translation>排序方式</translation>
     </message>
 </context>
 <context>

@@ -44,6 +44,7 @@ void run(const bench::Options& options, const std::string& parent, const std::se
         }
     };
     section("memory", bench::measureMemory, workloads); // first, while this process is small: see runChild()
+    section("counts", bench::measureCounts, dir.path());
     section("latest", bench::measureLatestPerKey, dir.path());
     section("order", bench::measureTimeOrder, dir.path());
     section("scale", bench::measureScale, dir.path());
@@ -91,9 +92,10 @@ int main(int argc, char** argv)
     app.add_option("--kafka-size", kafkaSize, "MiB of log for that")->capture_default_str()->check(CLI::Range(1, 4096));
     std::set<std::string> only;
     app.add_option("--only", only, "Sections to run")
-        ->check(CLI::IsMember({"memory", "scale", "logs", "lessons", "merge", "restore", "static", "walk", "decode",
-                               "check", "default-check", "recovery", "kafka", "commands", "rehearsal", "filter", "builds", "production",
-                               "bad-page", "damage", "latest", "order"}));
+        ->check(CLI::IsMember({"memory",   "scale",    "logs",      "lessons", "merge",         "restore",
+                               "static",   "walk",     "decode",    "check",   "default-check", "recovery",
+                               "kafka",    "commands", "rehearsal", "filter",  "builds",        "production",
+                               "bad-page", "damage",   "latest",    "order",   "counts"}));
     CLI11_PARSE(app, argc, argv);
     options.bytes = size << 20U;
     options.kafkaBytes = kafkaSize << 20U;

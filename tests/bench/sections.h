@@ -60,6 +60,8 @@ void measureCommands(const Options& options, const std::string& root);
 void measureTimeOrder(const Options& options, const std::string& root);
 /// `records --latest-per-key` against `stats`, and its memory for each key.
 void measureLatestPerKey(const Options& options, const std::string& root);
+/// `records --count-by` against a filter, `stats` and jq, its memory, and the traffic from the headers against a check.
+void measureCounts(const Options& options, const std::string& root);
 /// `check` of a segment of twice the size with one unreadable page, against the same without.
 void measureBadPage(const Options& options, const std::string& root);
 /// A filter on a JSON field against decoding and a look-up by simdjson.

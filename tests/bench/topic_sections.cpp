@@ -3,6 +3,7 @@
 
 #include "core/io/read_counter.h"
 #include "core/records/query/time_order.h"
+#include "core/records/traffic/traffic.h"
 #include "tests/bench/measure.h"
 #include "tests/bench/reading.h"
 #include "tests/bench/sections.h"
@@ -37,14 +38,19 @@ void printReadSegments(const char* name, core::ReadCounter& counter, const std::
                topic.size() * topic.front().logs.size(), mib(bytes));
 }
 
-void measureScreens(const std::vector<Workload>& topic)
+/// `topic` must outlive it.
+std::shared_ptr<const core::RecordList> listOfTopic(const std::vector<Workload>& topic)
 {
     const auto open = [&topic](std::size_t number, const core::RunContext&) {
         return std::make_shared<const core::ListedPartition>(topic[number].dir, opened(topic[number]),
                                                              core::InternalDecoder(topic[number].name));
     };
-    const core::TimeOrder order(std::make_shared<const core::RecordList>(Words(topic.size()), open), {});
+    return std::make_shared<const core::RecordList>(Words(topic.size()), open);
+}
 
+void measureScreens(const std::vector<Workload>& topic)
+{
+    const core::TimeOrder order(listOfTopic(topic), {});
     core::ReadCounter counter;
     const std::vector<core::TimePlace> first = value(order.after({}, kRowsOnScreen, {}));
     printReadSegments("first screen", counter, topic);
@@ -90,7 +96,87 @@ void measureLargeBatches(const Options& options, const std::string& home)
     std::filesystem::remove_all(home);
 }
 
+void measureCountsOfFields(const Options& options, const Workload& log)
+{
+    printHeading("records --count-by a JSON field, over a filter on that field");
+    for (const char* const threads : {"1", "2"}) {
+        for (const auto& [field, content] :
+             {std::pair("state", "refunded"), std::pair("state", "absent"), std::pair("value.customer.city", "Graz")}) {
+            const Words records = {"records", log.dir, "--threads", threads};
+            const std::string filter = fmt::format("{} = {}", field, content);
+            compare({fmt::format("{}, {} thr.", filter, threads), 1.2, log.bytes,
+                     [&, name = field] {
+                         runSeglens(options, records, {"--count-by", name});
+                     },
+                     [&] {
+                         runSeglens(options, records, {"--filter", filter, "--count"});
+                     }},
+                    options.repeats);
+        }
+    }
+
+    if (runChild({"jq", "--version"}).exitCode != 0) {
+        printHeading("jq is not installed, so the counts are not compared with it");
+        return;
+    }
+    printHeading("records --count-by a JSON field, beside an export piped into jq, sort and uniq -c");
+    const std::string pipeline =
+        R"("$0" records "$1" --jsonl --payload text | jq -r '.value // empty | fromjson.state' | sort | uniq -c)";
+    const ChildRun piped = runChild({"sh", "-c", pipeline, options.seglens, log.dir});
+    expect(piped.exitCode == 0, "the pipeline failed");
+    printSpeed("state", 20, runSeglens(options, {"records", log.dir, "--count-by", "state"}).seconds, piped.seconds);
+}
+
+void measureCountsOfKeys(const Options& options, const std::string& home)
+{
+    for (const bool wholeOrders : {true, false}) {
+        printHeading(fmt::format("records --count-by key of records of about {} bytes, over stats, with one thread",
+                                 wholeOrders ? 400 : 100));
+        for (const std::uint64_t keys : {100U, 200'000U, 0U}) {
+            const Workload log = writeChangelog(home, wholeOrders, keys, options.bytes);
+            const Words counts = {"records", log.dir, "--count-by", "key", "--limit", "20"};
+            compare({keys > 0 ? fmt::format("{} keys", keys) : "all keys differ", 1.3, log.bytes,
+                     [&] {
+                         runSeglens(options, counts, {"--threads", "1"});
+                     },
+                     [&] {
+                         runSeglens(options, {"stats", log.dir, "--threads", "1"});
+                     }},
+                    options.repeats);
+            if (keys != 100) {
+                printPeak("  peak memory", runSeglens(options, counts), std::uint64_t{200} << 20);
+            }
+            std::filesystem::remove_all(home);
+        }
+    }
+}
+
+void measureTrafficByHeaders(const Options& options, const std::string& home)
+{
+    printHeading("The traffic of 100 partitions from their headers, over check --depth walk");
+    const std::vector<Workload> topic = writeTopic(home, /*wholeOrders=*/false, kTopicPartitions, options.bytes);
+    compare({"without a check's summaries", 1, options.bytes,
+             [&] { value(core::trafficByHeaders(*listOfTopic(topic), {})); },
+             [&] {
+                 runChild({options.seglens, "check", home, "--depth", "walk"});
+             }},
+            options.repeats);
+    std::filesystem::remove_all(home);
+}
+
 } // namespace
+
+void measureCounts(const Options& options, const std::string& root)
+{
+    if (options.seglens.empty()) {
+        return;
+    }
+    const std::string home = root + "/counts";
+    measureCountsOfKeys(options, home);
+    measureCountsOfFields(options, writeOrders(home, options.bytes));
+    std::filesystem::remove_all(home);
+    measureTrafficByHeaders(options, home);
+}
 
 void measureTimeOrder(const Options& options, const std::string& root)
 {

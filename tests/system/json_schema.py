@@ -31,6 +31,8 @@ COMMANDS = f"""
     batches legacy/data --limit 3
     records demo/orders-0 --limit 40
     records demo/__consumer_offsets-0 --limit 5 --payload text
+    records demo/orders-0 --count-by state
+    records demo/orders-0 --count-by time:1h
     records legacy/data --limit 3 --payload hex
     records schemas/logs --payload decoded
     find schemas/logs --filter 'value.state = paid' --payload decoded

@@ -138,6 +138,10 @@ void FieldsPanel::addFilterEntries(QMenu& menu, const FieldRow& row)
     menu.addAction(tr("Exclude"), this, [this, field, content] { context_.pages.exclude(field, content); })
         ->setEnabled(!condition.isEmpty());
 
+    if (canCount_) {
+        menu.addAction(tr("Count Its Values"), this, [this, field] { context_.pages.countBy(field); });
+    }
+
     const bool hasOwnColumn = field.path.empty(); // the whole key or value
     if (!hasOwnColumn) {
         menu.addAction(tr("Show as Column"), this, [this, field] { context_.pages.showAsColumn(field); });

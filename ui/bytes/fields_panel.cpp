@@ -23,6 +23,7 @@
 #include "ui/widgets/help_topic.h"
 #include "ui/widgets/item_menu.h"
 #include "ui/widgets/link_button.h"
+#include "ui/widgets/panel_header.h"
 #include "ui/widgets/section_header.h"
 #include "ui/widgets/widgets.h"
 #include "ui/widgets/words.h"
@@ -54,6 +55,7 @@ FieldsPanel::FieldsPanel(const ViewContext& context, QWidget* parent)
     : View(context, parent)
     , unit_(SelectedUnit::of(context.document, context.selection))
     , header_(new SectionHeader(this))
+    , switch_(new ChoiceButtons(2, header_))
     , subtitle_(new ElidedLabel(header_))
     , bytesLink_(new LinkButton(header_))
     , tree_(new QTreeView(this))
@@ -63,6 +65,9 @@ FieldsPanel::FieldsPanel(const ViewContext& context, QWidget* parent)
 {
     setObjectName(QStringLiteral("fields"));
     subtitle_->setObjectName(QStringLiteral("fields.subtitle"));
+    switch_->setObjectName(QStringLiteral("fields.switch"));
+    switch_->hide();
+    header_->addAtEnd(switch_);
     header_->add(subtitle_, 1);
     header_->add(bytesLink_);
     bytesLink_->setObjectName(QStringLiteral("fields.showBytes"));
@@ -84,6 +89,12 @@ FieldsPanel::FieldsPanel(const ViewContext& context, QWidget* parent)
     layColumn(this, {header_, {tree_, 1}, note_});
     setFocusProxy(tree_);
 
+    connect(switch_, &ChoiceButtons::chose, this, [this](int choice) {
+        switch_->setChosen(0);
+        if (choice != 0) {
+            context_.pages.countBy(std::nullopt);
+        }
+    });
     connect(&unit_, &SelectedUnit::changed, this, &FieldsPanel::follow);
     connect(&unit_, &SelectedUnit::loadingChanged, this, &View::loadedChanged);
     connect(&context.document, &Document::findingsChanged, this, &FieldsPanel::follow);
@@ -135,6 +146,15 @@ void FieldsPanel::follow()
     showCurrent();
     placeKeyLink();
     emit loadedChanged();
+}
+
+void FieldsPanel::offerCounts(bool hasSwitch)
+{
+    canCount_ = true;
+    if (switch_->isHidden() == hasSwitch) {
+        switch_->setVisible(hasSwitch);
+        retranslate();
+    }
 }
 
 void FieldsPanel::setKeyLinkText(const QString& text)
@@ -444,7 +464,8 @@ QSize FieldsPanel::sizeHint() const
 
 void FieldsPanel::retranslate()
 {
-    header_->setTexts(tr("Fields"));
+    header_->setTexts(switch_->isHidden() ? tr("Fields") : QString());
+    switch_->setTexts({tr("Fields"), tr("Counts")});
     bytesLink_->setText(tr("Show bytes"));
     setQuiet(subtitle_, secondaryFont());
     tree_->setAccessibleName(tr("Fields"));

@@ -16,6 +16,7 @@ class QTreeView;
 
 namespace ui {
 
+class ChoiceButtons;
 class ElidedLabel;
 class FieldNote;
 class LinkButton;
@@ -36,6 +37,8 @@ public:
     /// At the end of the key's row, while it has a text.
     LinkButton* keyLink() const { return keyLink_; }
     void setKeyLinkText(const QString& text);
+    /// There is a Counts panel. With `hasSwitch`, the title is a switch that leads there.
+    void offerCounts(bool hasSwitch);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -63,6 +66,7 @@ private:
 
     SelectedUnit& unit_;
     SectionHeader* header_;
+    ChoiceButtons* switch_;
     ElidedLabel* subtitle_;
     LinkButton* bytesLink_;
     QTreeView* tree_;
@@ -74,6 +78,7 @@ private:
     std::shared_ptr<const Unit> shown_; // what the rows were made of
     core::TxnOutcome outcome_ = core::TxnOutcome::None;
     bool readsOutcome_ = false;
+    bool canCount_ = false;
     bool following_ = false;
     bool ownSelection_ = false; // the selection was made here
 };

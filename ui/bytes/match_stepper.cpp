@@ -20,7 +20,7 @@ MatchStepper::MatchStepper(const ViewContext& context, QLineEdit* field)
     , context_(context)
     , search_(ShownMatches::of(context.document))
     , field_(field)
-    , usualMargins_(field->textMargins())
+    , usualMargin_(field->textMargins().right())
     , count_(new QLabel(this))
     , previous_(newIconButton(this, "chevron-up", "bytes.previousMatch", [this] { step(-1); }))
     , next_(newIconButton(this, "chevron-down", "bytes.nextMatch", [this] { step(1); }))
@@ -154,7 +154,7 @@ void MatchStepper::refresh()
     // The field's own button that clears it stays at the very end.
     const int wanted = sizeHint().width();
     setGeometry(field_->width() - field_->height() - wanted, 0, wanted, field_->height());
-    field_->setTextMargins(usualMargins_ + QMargins(0, 0, isShown ? wanted : 0, 0));
+    field_->setTextMargins(field_->textMargins().left(), 0, usualMargin_ + (isShown ? wanted : 0), 0);
     setVisible(isShown);
 }
 

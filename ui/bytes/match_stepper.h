@@ -43,7 +43,7 @@ private:
     ViewContext context_;
     ShownMatches& search_;
     QLineEdit* field_;
-    QMargins usualMargins_; // of the field's text
+    int usualMargin_; // behind the field's text
     QLabel* count_;
     QToolButton* previous_;
     QToolButton* next_;

@@ -127,7 +127,7 @@ QString formatDayTick(std::int64_t ms, std::int64_t distance)
 {
     constexpr std::int64_t kWeek = 7 * 86'400'000;
     //: a day on the axis, in QDate::toString() form, as in "Mon 28 Dec"
-    const QString form = QCoreApplication::translate("ui::TopicTimeline", "ddd d MMM");
+    const QString form = QCoreApplication::translate("ui::TrafficView", "ddd d MMM");
     return distance >= kWeek ? formatTimeShort(ms) : QLocale().toString(shownDateTime(ms).date(), form);
 }
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "core/records/statistics/segment_times.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/document/scope_records.h"
@@ -14,27 +13,22 @@ namespace {
 core::Result<std::shared_ptr<const TopicLog>> readTopicLog(TopicLog log, const core::RecordList& list,
                                                            const core::RunContext& context)
 {
+    ASSIGN_OR_RETURN(core::IndexedTraffic indexed, core::trafficByIndexes(list, context));
     for (std::size_t number = 0; number < log.partitions.size(); ++number) {
-        const core::Result<core::RecordList::Shared> opened = list.open(number, context);
-        if (!opened) {
-            continue;
-        }
-        const core::PartitionDir& files = opened.value()->dir;
+        core::PartitionInTime& read = indexed.partitions[number];
         TopicPartition& partition = log.partitions[number];
-        partition.dir = opened.value()->path;
-        partition.bytes = files.logBytes();
-        partition.segments = core::segmentsInTime(files, context);
+        partition.dir = read.path;
+        partition.bytes = read.bytes;
+        partition.segments = std::move(read.segments);
 
-        log.segments += files.segments.size();
+        log.segments += read.segmentCount;
         log.bytes += partition.bytes;
         for (const core::TimedSegment& segment : partition.segments) {
             log.times = log.times.value_or(segment.times);
             log.times->include(segment.times);
         }
     }
-    if (context.stopRequested()) {
-        return core::Error{core::Errc::Cancelled, {}};
-    }
+    log.traffic = std::make_shared<const core::Traffic>(std::move(indexed.traffic));
     return std::make_shared<const TopicLog>(std::move(log));
 }
 
@@ -92,6 +86,11 @@ ShownTopic::ShownTopic(Document& document)
             read();
         }
     });
+    connect(&document, &Document::logGrew, this, [this] {
+        if (state_ == State::Read) {
+            read();
+        }
+    });
     connect(&ScopeRecords::of(document), &ScopeRecords::replicasChanged, this, &ShownTopic::forget);
 }
 
@@ -104,7 +103,7 @@ void ShownTopic::forget()
 
 void ShownTopic::request()
 {
-    if (state_ == State::Outdated && isWholeTopicInView(document_)) {
+    if (state_ == State::Outdated && (isWholeTopicInView(document_) || document_.partition() != nullptr)) {
         read();
         emit changed();
     }

@@ -1,6 +1,6 @@
 #pragma once
-// The segments of all partitions of the topic in view, placed in time. The topic's timeline draws them, and the record
-// list learns from them whether its rows need dates.
+// The segments of the topic or the partition in view, placed in time, and the first estimate of their traffic. The
+// graph draws them, and the record list learns from them whether its rows need dates.
 
 #include <QObject>
 
@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "core/base/id.h"
-#include "core/records/statistics/segment_times.h"
+#include "core/records/traffic/traffic.h"
 
 namespace ui {
 
@@ -38,6 +38,7 @@ struct TopicLog {
     std::size_t segments = 0;
     std::uint64_t bytes = 0;
     std::optional<core::TimeSpan> times = {};
+    std::shared_ptr<const core::Traffic> traffic = {}; // from the indexes; null until they are read
 };
 
 class ShownTopic : public QObject {
@@ -45,7 +46,7 @@ class ShownTopic : public QObject {
 public:
     static ShownTopic& of(Document& document);
 
-    /// Reads the topic in view, unless that was done. It takes a look at every segment, so only those who show it ask.
+    /// Reads what is in view, unless that was done. It takes a look at every segment, so only those who show it ask.
     void request();
     bool isReading() const { return state_ == State::Reading; }
     /// Never null. While it is first read, its partitions have only their names.

@@ -71,6 +71,12 @@ void Pages::useAsFilter(const core::RecordField& field, const std::string& conte
         core::extendedSearch(appliedFilter_, core::fieldEqualsFilter(field, content), /*exclude=*/false)));
 }
 
+void Pages::countBy(const std::optional<core::RecordField>& field)
+{
+    show(QStringLiteral("log"));
+    emit countsRequested(field);
+}
+
 void Pages::exclude(const core::RecordField& field, const std::string& content)
 {
     filterLog(QString::fromStdString(

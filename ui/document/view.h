@@ -75,6 +75,8 @@ public:
     void exclude(const core::RecordField& field, const std::string& content);
     /// Adds a column to the Records page. It is remembered for the topic.
     void showAsColumn(const core::RecordField& field);
+    /// Opens the Records page with the Counts panel beside it. Without a field, that keeps its own.
+    void countBy(const std::optional<core::RecordField>& field);
     /// What the Records page is filtered by, for core::parseSearch(). Only that page sets it.
     const std::string& appliedFilter() const { return appliedFilter_; }
     void setAppliedFilter(const std::string& filter);
@@ -85,6 +87,7 @@ signals:
     void filterRequested(const QString& filter);
     void recordsRequested(const QString& filter, qint64 firstOffset, bool corrected);
     void columnRequested(const core::RecordField& field);
+    void countsRequested(const std::optional<core::RecordField>& field);
     void appliedFilterChanged();
     void followToggled();
     void recordRequested(); // the selected record in full

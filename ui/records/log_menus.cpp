@@ -102,6 +102,7 @@ void LogView::addRareActions(QMenu& more)
         addValueForms(more);
         table_->fillColumnMenu(*more.addMenu(tr("Columns")));
         addFieldRemovals(more);
+        more.addAction(tr("Count Values"), this, [this] { context_.pages.countBy(std::nullopt); });
     }
     more.addAction(tr("Filter Fields and Examples"), this, [this] { showHelp(this, helpTopicOf(filter_)); });
 }

@@ -6,6 +6,7 @@
 #include <QMenu>
 #include <QPainter>
 #include <QPointer>
+#include <QScopedValueRollback>
 #include <QScrollBar>
 
 #include "core/diagnosis/listing/search_check.h"
@@ -16,6 +17,7 @@
 #include "core/storage/segment/record_scan.h"
 #include "ui/bytes/byte_rows_page.h"
 #include "ui/bytes/match_stepper.h"
+#include "ui/document/listed_query.h"
 #include "ui/document/log_steps.h"
 #include "ui/document/names.h"
 #include "ui/document/navigator.h"
@@ -107,6 +109,7 @@ LogView::LogView(const ViewContext& context, QWidget* parent)
     : View(context, parent)
     , unit_(SelectedUnit::of(context.document, context.selection))
     , matches_(ShownMatches::of(context.document))
+    , listed_(ListedQuery::of(context.document))
     , steps_(new LogSteps(context.document, context.selection, this))
     , model_(new RecordListModel(context.document, this))
     , list_(new QWidget(this))
@@ -181,6 +184,13 @@ LogView::LogView(const ViewContext& context, QWidget* parent)
     connect(timeLinks_, &TimeLinks::searchChosen, this, &LogView::useSearch);
     connect(&ShownTopic::of(context.document), &ShownTopic::changed, this, &LogView::noteDaysInView);
     connect(&ShownTopic::of(context.document), &ShownTopic::timeRequested, this, &LogView::goToTime);
+    connect(&listed_, &ListedQuery::timeSelected, this, [this] {
+        showSelectedTime();
+        if (!clearsTime_) {
+            applyListing(!listed_.selectedTime());
+        }
+    });
+    connect(filter_, &FilterField::chipRemoved, this, [this] { listed_.selectTime(std::nullopt); });
     connect(latest_, &LatestPerKey::changed, this, [this] { applyListing(true); });
     connect(leftOut_, &LeftOutRecords::found, this, [this] {
         showSwitches();
@@ -420,6 +430,7 @@ void LogView::showMode()
 /// Bytes hides no record either, so it can stay.
 void LogView::showAllRecords()
 {
+    clearSelectedTime();
     latestButton_->setChecked(false);
     committedButton_->setChecked(false);
     if (!showsBytes_) {
@@ -667,6 +678,7 @@ void LogView::restart()
         latestButton_->setChecked(false);
         deletedButton_->setChecked(false);
         latest_->setUntil(std::nullopt);
+        clearSelectedTime();
     }
     latest_->forget();
     leftOut_->forget();
@@ -689,6 +701,19 @@ void LogView::dropFilterOfOtherTopic()
     if (!searchTopic_.empty() && searchTopic_ != topic_) {
         filter_->clear();
     }
+}
+
+void LogView::showSelectedTime()
+{
+    const std::optional<core::TimeSpan>& time = listed_.selectedTime();
+    filter_->setChip(time ? timeSpanText(*time) : QString(), tr("Clear the selected time"));
+}
+
+/// The list has all times after the next applyListing().
+void LogView::clearSelectedTime()
+{
+    const QScopedValueRollback clearing(clearsTime_, true);
+    listed_.selectTime(std::nullopt);
 }
 
 /// The table has only some of the rows. The segments tell before it does that there are several days.
@@ -772,20 +797,28 @@ void LogView::applyListing(bool keepSelection)
     latest_->setWanted(latestButton_->isChecked(), committedButton_->isChecked());
 
     const core::BatchFilter noRecords = core::BatchFilter::ofTimes({1}, {0});
+    core::BatchFilter filter = parsed.fault ? noRecords : parsed.filter;
+    if (const std::optional<core::TimeSpan>& time = listed_.selectedTime()) {
+        filter = core::BatchFilter::ofTimes({time->first}, {time->last}).narrowedBy(filter);
+    }
     const bool hasOtherFields = model_->listing().fields != fields_;
-    model_->reset({.query = {.filter = parsed.fault ? noRecords : parsed.filter, .rows = chosenRows(), .latest = latest_->records(), .hidesDeleted = !deletedButton_->isChecked()},
+    model_->reset({.query = {.filter = filter,
+                             .rows = chosenRows(),
+                             .latest = latest_->records(),
+                             .hidesDeleted = !deletedButton_->isChecked()},
                    .form = form_,
                    .sortColumn = table_->sortColumn(),
                    .descending = table_->isDescending(),
                    .fields = fields_,
                    .markedTime = askedTime,
                    .onlyNewest = followsTopic_ && !parsed.filter.empty()});
+    listed_.setQuery(model_->listing().query, /*hasFilter=*/!parsed.filter.empty() && !parsed.fault);
     if (hasOtherFields) {
         table_->arrangeFieldColumns();
     }
     selectionMoved_ = keepSelection;
     mustShow_ = choosesFirst_ = false;
-    choosesMatch_ = !parsed.filter.empty() || latestButton_->isChecked();
+    choosesMatch_ = !parsed.filter.empty() || listed_.selectedTime() || latestButton_->isChecked();
     if (sought) {
         // Who comes from a list with matches has chosen one of those.
         const bool hadNoMatch =
@@ -974,8 +1007,8 @@ void LogView::showReading()
     }
     if (const auto latest = latest_->records()) {
         sentences << (search_.empty() ? QString() : localized(latest->summary())) << latest_->explanation();
-    } else if (model_->isMerged() && search_.empty() && !latestButton_->isChecked()) {
-        sentences << tr("All partitions, merged by time. Click a lane, or type a time into the Go field, to go there.");
+    } else if (model_->isMerged() && !hidesRecords()) {
+        sentences << tr("All partitions, merged by time. Click in the graph to go to a time, or drag to select one.");
     }
     readingLabel_->setText(matches_.soughtBytes() != nullptr ? byteSearchNote() : paragraphOf(sentences));
     timeLinks_->setSearch(search_, model_->listing().markedTime, model_->listing().query.filter, count.times);
@@ -1388,6 +1421,7 @@ void LogView::retranslate()
                     {tr("Everything in the log"), tr("One row for each batch"),
                      tr("The bytes of the log beside their decoded fields")});
     latest_->retranslate();
+    showSelectedTime();
     showSwitches();
     for (QWidget* const button : {latestButton_, committedButton_, deletedButton_, followButton_, exportButton_, otherReadingButton_}) {
         button->setFixedHeight(scaled(24));

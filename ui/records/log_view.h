@@ -27,6 +27,7 @@ class FilterField;
 class FollowBar;
 class LatestPerKey;
 class LeftOutRecords;
+class ListedQuery;
 class LogSteps;
 class MatchStepper;
 class MergeFooter;
@@ -105,6 +106,8 @@ private:
     void registerActions();
     void restart();
     void dropFilterOfOtherTopic();
+    void showSelectedTime();
+    void clearSelectedTime();
     void noteDaysInView();
     void changeReplicas();
     void applyListing(bool keepSelection);
@@ -161,6 +164,7 @@ private:
 
     SelectedUnit& unit_;
     ShownMatches& matches_;
+    ListedQuery& listed_;
     LogSteps* steps_;
     RecordListModel* model_;
     QWidget* list_; // the table with its scroll bar and its footer
@@ -208,6 +212,7 @@ private:
     core::ShownZone zone_ = core::ShownZone::Utc;    // in which the filter was read
     bool sortsForFilter_ = false;                    // the filter, and not the user, has sorted the list
     bool checksSearch_ = false;
+    bool clearsTime_ = false;
     bool followsTopic_ = false;
     bool hasOldTopicRows_ = false; // the followed topic has changed since they were read
     bool showsBytes_ = false;

@@ -20,13 +20,13 @@ namespace {
 constexpr std::size_t kMostDayLinks = 4;
 
 /// The days with matches, in the zone in which the condition was typed.
-std::set<QDate> daysWithMatches(const core::TimeCondition& time, const core::MatchTimes& matches)
+std::set<QDate> daysWithMatches(const core::TimeCondition& time, const core::TimeCells& matches)
 {
     // No zone begins a day within a quarter of an hour, and converting a time is slow.
     constexpr std::int64_t kQuarterHourMs = 900'000;
     std::set<std::int64_t> quarters;
-    for (const core::MatchTimes::Cell& cell : matches.cells()) {
-        quarters.insert(cell.time - cell.time % kQuarterHourMs);
+    for (const core::TimeCell& cell : matches.cells()) {
+        quarters.insert(cell.first - cell.first % kQuarterHourMs);
     }
 
     std::set<QDate> days;
@@ -45,7 +45,7 @@ QString timeAskedFor(const std::string& expression, const core::BatchFilter& fil
     return filter.onlyTime() != nullptr ? equality.match(QString::fromStdString(expression)).captured(1) : QString();
 }
 
-QString whenWrittenText(const core::TimeCondition& time, const core::MatchTimes& matches, int records)
+QString whenWrittenText(const core::TimeCondition& time, const core::TimeCells& matches, int records)
 {
     const int days = time.everyDay ? pluralCount(daysWithMatches(time, matches).size()) : 1;
     const QString when = localized(time.words());
@@ -75,7 +75,7 @@ TimeLinks::TimeLinks(QWidget* parent)
 }
 
 std::vector<TimeLinks::Offer> TimeLinks::offersOfDays(const QString& asked, const core::BatchFilter& filter,
-                                                      const core::MatchTimes& matches)
+                                                      const core::TimeCells& matches)
 {
     // A range over midnight belongs to no single day.
     const core::TimeCondition* const time = filter.onlyTime();
@@ -101,7 +101,7 @@ std::vector<TimeLinks::Offer> TimeLinks::offersOfDays(const QString& asked, cons
 }
 
 void TimeLinks::setSearch(const std::string& search, const QString& asked, const core::BatchFilter& filter,
-                          const core::MatchTimes& matches)
+                          const core::TimeCells& matches)
 {
     offers_ = offersOfDays(asked, filter, matches);
     //: is followed by links to single days, such as "28 Dec"

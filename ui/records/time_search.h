@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/records/query/batch_filter.h"
-#include "core/records/query/match_times.h"
+#include "core/records/query/time_cells.h"
 
 class QBoxLayout;
 class QLabel;
@@ -20,7 +20,7 @@ class LinkButton;
 QString timeAskedFor(const std::string& expression, const core::BatchFilter& filter);
 
 /// Continues "33 records": "were written from 14:32:00 to 14:32:59 UTC, on 3 days."
-QString whenWrittenText(const core::TimeCondition& time, const core::MatchTimes& matches, int records);
+QString whenWrittenText(const core::TimeCondition& time, const core::TimeCells& matches, int records);
 
 /// Beside a date that is searched as text, it offers the records of that time. Beside those, it offers each of their
 /// days.
@@ -31,7 +31,7 @@ public:
 
     /// `asked` is from timeAskedFor(). Hides itself if there is nothing to offer.
     void setSearch(const std::string& search, const QString& asked, const core::BatchFilter& filter,
-                   const core::MatchTimes& matches);
+                   const core::TimeCells& matches);
 
 signals:
     void searchChosen(const QString& search);
@@ -43,7 +43,7 @@ private:
     };
 
     static std::vector<Offer> offersOfDays(const QString& asked, const core::BatchFilter& filter,
-                                           const core::MatchTimes& matches);
+                                           const core::TimeCells& matches);
 
     QLabel* lead_;
     std::vector<LinkButton*> links_;

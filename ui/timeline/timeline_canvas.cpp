@@ -796,7 +796,7 @@ QString TimelineCanvas::lineAt(const QPointF& place) const
     case TimelineAxisKind::Offset:
         return tr("Offset %1").arg(offset);
     case TimelineAxisKind::Time:
-        return tr("About %1 %2, offset %3").arg(formatTime(axis_.valueAt(value)), zoneName(), offset);
+        return tr("About %1 %2, offset %3").arg(formatTime(value), zoneName(), offset);
     case TimelineAxisKind::Bytes:
         return tr("Byte %1 of all segments, about offset %2").arg(formatCount(value), offset);
     }

@@ -103,6 +103,8 @@ signals:
     /// Nothing: the pointer has left the segments.
     void aimed(const std::optional<ui::Crosshair::Aim>& aim);
     void landed();
+    /// An axis of time has no room for batches, many of which can share a millisecond.
+    void offsetAxisNeeded();
 
 protected:
     bool event(QEvent* event) override;

@@ -373,14 +373,14 @@ TimelineAxis::TimelineAxis(const TimelineData& data, TimelineAxisKind kind)
     std::int64_t bytes = 0;
     for (const TimelineSegment& segment : data.segments) {
         if (kind == TimelineAxisKind::Offset) {
-            knots_.push_back({segment.base, segment.base, segment.base});
-            knots_.push_back({segment.end, segment.end, segment.end});
+            knots_.push_back({segment.base, segment.base});
+            knots_.push_back({segment.end, segment.end});
             segments_.push_back({segment.base, segment.end});
         } else if (kind == TimelineAxisKind::Bytes) {
-            knots_.push_back({segment.base, bytes, bytes});
+            knots_.push_back({segment.base, bytes});
             bytes = saturated(static_cast<std::uint64_t>(bytes) + static_cast<std::uint64_t>(saturated(segment.bytes)));
             segments_.push_back({knots_.back().place, bytes});
-            knots_.push_back({segment.end, bytes, bytes});
+            knots_.push_back({segment.end, bytes});
         }
     }
     if (kind == TimelineAxisKind::Time) {
@@ -459,11 +459,6 @@ std::int64_t TimelineAxis::offsetAt(const TimelineScale& scale, double pixel) co
     const std::int64_t offsets = std::min(after->offset - after[-1].offset, kMost);
     return after[-1].offset +
            std::min(offsets, static_cast<std::int64_t>(std::clamp(share, 0.0, 1.0) * static_cast<double>(offsets)));
-}
-
-std::int64_t TimelineAxis::valueAt(std::int64_t place) const
-{
-    return kind_ == TimelineAxisKind::Time ? along(place, &Knot::place, &Knot::value) : place;
 }
 
 } // namespace ui

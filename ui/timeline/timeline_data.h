@@ -165,26 +165,13 @@ public:
     std::int64_t offsetAt(const TimelineScale& scale, double pixel) const;
     ValueRange placesOf(const ValueRange& offsets) const { return {placeOf(offsets.from), placeOf(offsets.to)}; }
     ValueRange segmentRange(std::size_t row) const { return segments_[row]; }
-    /// Time: milliseconds at a place; the others: the place itself.
-    std::int64_t valueAt(std::int64_t place) const;
-    /// Stretches of places that stand for more time than their length says.
-    const std::vector<ValueRange>& cuts() const { return cuts_; }
-    /// The cuts, and the segments that got a width which their times do not give them.
-    struct Unscaled {
-        ValueRange places = {};
-        std::optional<std::int64_t> firstTime = {}; // of such a segment
-    };
-    const std::vector<Unscaled>& unscaled() const { return unscaled_; }
 
 private:
-    struct Knot { // places and values never fall
+    struct Knot { // offsets and places never fall
         std::int64_t offset = 0;
         std::int64_t place = 0;
-        std::int64_t value = 0;
     };
-    // In time_axis.cpp:
-    void addTimes(const TimelineData& data);
-    void addInnerKnots(std::span<const core::TrafficPoint> points, const Knot& end);
+    void addTimes(const TimelineData& data); // in time_axis.cpp
     /// What is `wanted` of the point between two knots whose `given` is `x`.
     std::int64_t along(std::int64_t x, std::int64_t Knot::*given, std::int64_t Knot::*wanted) const;
 
@@ -192,8 +179,6 @@ private:
     std::vector<Knot> knots_; // at least the start and the end of each segment
     std::vector<ValueRange> segments_;
     ValueRange range_;
-    std::vector<ValueRange> cuts_;
-    std::vector<Unscaled> unscaled_;
 };
 
 } // namespace ui

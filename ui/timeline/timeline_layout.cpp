@@ -10,28 +10,6 @@ namespace ui {
 
 namespace {
 
-/// Ticks of a stretch of places in which values and places run alike.
-void addTicks(std::vector<RulerTick>& ticks, const TimelineAxis& axis, const TimelineScale& scale,
-              const ValueRange& places, double pixelsEach)
-{
-    const double left = scale.exactPixel(places.from);
-    const double width = scale.exactPixel(places.to) - left;
-    const ValueRange values{axis.valueAt(places.from), axis.valueAt(places.to)};
-    if (width < pixelsEach || values.to <= values.from) {
-        return;
-    }
-    const TimelineScale stretch(values, left, width);
-    const std::vector<std::int64_t> steps = axis.kind() == TimelineAxisKind::Time    ? roundTimes()
-                                            : axis.kind() == TimelineAxisKind::Bytes ? roundSizes()
-                                                                                     : std::vector<std::int64_t>();
-    for (const std::int64_t value : roundValues(stretch, pixelsEach, steps)) {
-        const double pixel = stretch.pixelOf(value);
-        if (ticks.empty() || pixel >= ticks.back().pixel + pixelsEach / 2) {
-            ticks.push_back({pixel, value});
-        }
-    }
-}
-
 std::vector<MergedMark> joinEqualMarks(std::span<const MergedMark> merged, std::span<const TimelineMark> marks)
 {
     constexpr std::ptrdiff_t kMostEqual = 8;
@@ -231,21 +209,14 @@ std::vector<std::optional<double>> placeLabels(std::span<const WantedLabel> want
 
 std::vector<RulerTick> rulerTicks(const TimelineAxis& axis, const TimelineScale& scale, double pixelsEach)
 {
-    std::vector<RulerTick> ticks;
-    std::int64_t from = scale.range().from;
-    for (const auto& [cut, firstTime] : axis.unscaled()) {
-        if (cut.to <= from || cut.from >= scale.range().to) {
-            continue;
-        }
-        addTicks(ticks, axis, scale, {from, std::max(from, cut.from)}, pixelsEach);
-        const double pixel = scale.exactPixel(cut.from);
-        if (firstTime && (ticks.empty() || pixel >= ticks.back().pixel + pixelsEach / 2)) {
-            ticks.push_back({pixel, *firstTime});
-        }
-        from = cut.to;
+    std::vector<std::int64_t> steps;
+    if (axis.kind() != TimelineAxisKind::Offset) {
+        steps = axis.kind() == TimelineAxisKind::Time ? roundTimes() : roundSizes();
     }
-    if (from < scale.range().to) {
-        addTicks(ticks, axis, scale, {from, scale.range().to}, pixelsEach);
+    std::vector<RulerTick> ticks;
+    for (const std::int64_t value :
+         scale.width() >= pixelsEach ? roundValues(scale, pixelsEach, steps) : std::vector<std::int64_t>()) {
+        ticks.push_back({scale.pixelOf(value), value});
     }
     return ticks;
 }

@@ -104,7 +104,6 @@ void TimelinePainter::paint(const QRectF& exposed)
         }
     }
     belowLogStart();
-    cuts();
     if (scene_.unread && scene_.level != TimelineLevel::Batch) {
         unread(*scene_.unread);
     }
@@ -212,10 +211,8 @@ std::vector<RulerTick> TimelinePainter::ticks() const
             }
         } else if (scene_.level == TimelineLevel::Batches &&
                    (ticks.empty() || place.left > ticks.back().pixel + each)) {
-            const std::int64_t value =
-                kind == TimelineAxisKind::Time ? brick.batch.header.maxTimestamp.value : brick.batch.header.pos.value;
-            if (value >= 0 && place.left >= scene_.scale.left()) {
-                ticks.push_back({place.left, value});
+            if (place.left >= scene_.scale.left()) {
+                ticks.push_back({place.left, brick.batch.header.pos.value});
             }
         }
     }
@@ -230,8 +227,7 @@ void TimelinePainter::ruler()
     const QString title = showsPositions(scene_) ? tr("Position") : titles.at(static_cast<std::size_t>(kind));
     name(title, band);
     const std::vector<RulerTick> shown = ticks();
-    const std::int64_t distance =
-        std::min(tickDistance(shown), scene_.level == TimelineLevel::Batches ? 1000 : INT64_MAX);
+    const std::int64_t distance = tickDistance(shown);
     const QFontMetricsF metrics(font_);
     const auto markers = scene_.lanes.isFull() ? std::exchange(taken_, {}) : taken_;
     take(0, scaled(20) + QFontMetricsF(boldFont_).horizontalAdvance(title) - kLabelGap);
@@ -277,30 +273,6 @@ void TimelinePainter::epochs()
             drawElided(&painter_, rect, metrics.horizontalAdvance(words) <= rect.width() ? words : number, font_,
                        tints_.color(Tint::Text));
         }
-    }
-}
-
-void TimelinePainter::cuts()
-{
-    const TimelineBand& ruler = scene_.lanes.band(TimelineLane::Ruler);
-    const TimelineBand& segments = scene_.lanes.band(TimelineLane::Segments);
-    for (const ValueRange& cut : scene_.axis.cuts()) {
-        if (cut.to < scene_.scale.range().from || cut.from > scene_.scale.range().to) {
-            continue;
-        }
-        // A zigzag through the middle of the stretch: time runs faster here than its length says.
-        const double x = (scene_.scale.pixelOf(cut.from) + scene_.scale.pixelOf(cut.to)) / 2;
-        QPolygonF zigzag;
-        int turn = 0;
-        for (double y = ruler.top; y <= segments.bottom(); y += scaled(4), ++turn) {
-            zigzag.push_back({x + (turn % 2 == 0 ? -3 : 3), y});
-        }
-        painter_.setRenderHint(QPainter::Antialiasing);
-        painter_.setPen(QPen(tints_.color(Tint::Base), 5));
-        painter_.drawPolyline(zigzag);
-        painter_.setPen(QPen(tints_.color(Tint::LineStrong), 1.3));
-        painter_.drawPolyline(zigzag);
-        painter_.setRenderHint(QPainter::Antialiasing, false);
     }
 }
 

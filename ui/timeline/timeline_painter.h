@@ -149,7 +149,6 @@ private:
     void transactions();
     void transaction(const core::TransactionSpan& span, const QRectF& box);
     void belowLogStart();
-    void cuts();
     void nowLabel();
     void markers();
     std::optional<double> caretPixel() const;

@@ -33,11 +33,11 @@
 #include "ui/timeline/painted_log.h"
 #include "ui/timeline/range_bar.h"
 #include "ui/timeline/range_gauge.h"
+#include "ui/timeline/rate_feed.h"
 #include "ui/timeline/shrink_lanes.h"
 #include "ui/timeline/sign_legend.h"
 #include "ui/timeline/timeline_overview.h"
-#include "ui/timeline/topic_timeline.h"
-#include "ui/timeline/traffic_feed.h"
+#include "ui/timeline/traffic_view.h"
 #include "ui/timeline/zoom_controls.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/fonts.h"
@@ -82,14 +82,18 @@ bool gapsDwarfSegments(const TimelineData& data)
     return hasBytes && absent > 0.99 * static_cast<double>(ValueRange{data.from, data.to}.span());
 }
 
-/// A log that was written in bursts would have segments too narrow for their labels. And the axis takes its end from
-/// the last time index, without which that segment has no true width.
+/// A log that was written in bursts would have segments too narrow for their labels, and one that is dated before its
+/// predecessors has no width at all. The axis takes its end from the last time index, which that segment must have.
 bool suitsTimeAxis(const TimelineData& data)
 {
     const TimelineAxis axis(data, TimelineAxisKind::Time);
     double covered = 0;
     for (std::size_t row = 0; row < data.segments.size(); ++row) {
         covered += static_cast<double>(axis.segmentRange(row).span());
+        const bool isLast = row + 1 == data.segments.size();
+        if (axis.segmentRange(row).span() == 0 && data.segments[row].bytes > 0 && !isLast) {
+            return false;
+        }
     }
     const bool hasEnd =
         !data.segments.empty() && (data.segments.back().lastTime || data.segments.back().bytes <= data.bytes / 10);
@@ -133,7 +137,7 @@ TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
     , legend_(new SignLegend(header_))
     , zoom_(new QPushButton(header_))
     , canvas_(new TimelineCanvas(this))
-    , traffic_(new TrafficFeed(context.document, *canvas_))
+    , rates_(new RateFeed(context.document, *canvas_))
     , gauge_(new RangeGauge(context.document, *canvas_))
     , matchLane_(new MatchLane(*canvas_, this))
     , consumerLane_(new ConsumerLane(*canvas_, this))
@@ -142,7 +146,7 @@ TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
     , sum_(new AccountLegend(header_))
     , overview_(new TimelineOverview(*canvas_, header_))
     , range_(new RangeBar(context, this, true))
-    , topic_(new TopicTimeline(context, this))
+    , traffic_(new TrafficView(context, this))
 {
     canvas_->setObjectName(QStringLiteral("timeline.canvas"));
     name_->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
@@ -152,7 +156,7 @@ TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
     zoom_->setMenu(new QMenu(zoom_));
     header_->layout()->setSizeConstraint(QLayout::SetNoConstraint);
     header_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    layColumn(this, {header_, {canvas_, 1}, matchLane_, consumerLane_, compactionLane_, trialLane_, topic_},
+    layColumn(this, {header_, {canvas_, 1}, matchLane_, consumerLane_, compactionLane_, trialLane_, traffic_},
               {0, 0, 0, 1});
     matchLane_->hide();
     setGround(this, Tint::Base, Qt::BottomEdge);
@@ -165,15 +169,15 @@ TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
         });
     }
 
-    connect(traffic_, &TrafficFeed::loadedChanged, this, &View::loadedChanged);
+    connect(rates_, &RateFeed::loadedChanged, this, &View::loadedChanged);
     connect(gauge_, &RangeGauge::measured, this, &TimelineView::refreshRange);
     connect(gauge_, &RangeGauge::measured, this, &View::loadedChanged);
     connect(canvas_, &TimelineCanvas::aimed, this,
             [this](const std::optional<Crosshair::Aim>& aim) { aim ? crosshair_.moveTo(*aim) : crosshair_.hide(); });
     connect(&context.document, &Document::scanAdvanced, this, &TimelineView::takeReach);
     connect(zoom_->menu(), &QMenu::aboutToShow, this, &TimelineView::fillZoomMenu);
-    connect(topic_, &TopicTimeline::heightChanged, this, &TimelineView::fitHeight);
-    connect(topic_, &View::loadedChanged, this, &View::loadedChanged);
+    connect(traffic_, &TrafficView::heightChanged, this, &TimelineView::fitHeight);
+    connect(traffic_, &View::loadedChanged, this, &View::loadedChanged);
     connect(canvas_, &TimelineCanvas::rangeChanged, this, &TimelineView::refreshHeader);
     connect(canvas_, &TimelineCanvas::rangeChanged, this, &TimelineView::publishSight);
     connect(canvas_, &TimelineCanvas::rangeChanged, this, &TimelineView::read);
@@ -213,7 +217,13 @@ TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
         context.actions.handle(QString::fromLatin1(kAxisActions[i]), this,
                                [this, i] { setAxis(static_cast<TimelineAxisKind>(i)); });
     }
-    context.actions.handle(QStringLiteral("view.showPlace"), this, [this] { canvas_->fly(); });
+    context.actions.handle(QStringLiteral("view.showPlace"), this, [this] {
+        if (canvas_->axis().kind() == TimelineAxisKind::Time) {
+            setAxis(TimelineAxisKind::Offset);
+        }
+        canvas_->fly();
+    });
+    connect(canvas_, &TimelineCanvas::offsetAxisNeeded, this, [this] { setAxis(TimelineAxisKind::Offset); });
     const Pins& pins = Pins::of(context.document);
     connect(&pins, &Pins::changed, this, [this, &pins] {
         std::vector<std::int64_t> offsets;
@@ -265,8 +275,8 @@ TimelineView::~TimelineView()
 
 bool TimelineView::isLoaded() const
 {
-    return !canvas_->isFlying() && transactions_ != Loading::Running && !reading_ && !judging_ && topic_->isLoaded() &&
-           traffic_->isLoaded() && gauge_->isLoaded();
+    return !canvas_->isFlying() && transactions_ != Loading::Running && !reading_ && !judging_ &&
+           traffic_->isLoaded() && rates_->isLoaded() && gauge_->isLoaded();
 }
 
 void TimelineView::fillZoomMenu()
@@ -286,14 +296,34 @@ void TimelineView::fillZoomMenu()
     }
 }
 
+/// The Size and Indexes pages draw on the segments or along their offsets, so they keep those on any axis.
+void TimelineView::chooseGraphOrCanvas()
+{
+    const Document& document = context_.document;
+    const QString page = context_.selection.page();
+    const bool needsSegments = isOnSizePage_ || page == u"size" || page == u"indexes";
+    const bool isByTime = document.partition() != nullptr && canvas_->axis().kind() == TimelineAxisKind::Time;
+    const bool showsGraph = isInWorkspace() && (isWholeTopicInView(document) || (isByTime && !needsSegments));
+
+    const bool hadFocus = isAncestorOf(window()->focusWidget());
+    const bool changes = traffic_->isHidden() == showsGraph;
+    traffic_->setVisible(showsGraph);
+    canvas_->setVisible(!showsGraph);
+    setFocusProxy(showsGraph ? static_cast<QWidget*>(traffic_) : canvas_);
+    if (changes) {
+        canvas_->select(std::nullopt); // its bar would lie over the graph
+        fitHeight();
+    }
+    header_->setVisible(!showsGraph && height() >= scaled(kCompactHeight));
+    if (changes && hadFocus) {
+        setFocus();
+    }
+}
+
 void TimelineView::reload()
 {
     const Document& document = context_.document;
-    const bool showsTopic = isInWorkspace() && isWholeTopicInView(document);
-    topic_->setVisible(showsTopic);
-    canvas_->setVisible(!showsTopic);
-    header_->setVisible(!showsTopic && height() >= scaled(kCompactHeight));
-    setFocusProxy(showsTopic ? static_cast<QWidget*>(topic_) : canvas_);
+    chooseGraphOrCanvas();
 
     TimelineData shown;
     if (const core::PartitionDir* partition = document.partition()) {
@@ -314,7 +344,7 @@ void TimelineView::reload()
     const std::optional<ValueRange> zoom =
         repaired && canvas_->isZoomed() ? std::optional(canvas_->offsets()) : std::nullopt;
     canvas_->setData(std::move(shown));
-    traffic_->restart();
+    rates_->restart();
     takeReach();
     if (zoom) {
         canvas_->showOffsets(*zoom);
@@ -549,6 +579,7 @@ void TimelineView::takeShrinkMarks()
     }
 
     canvas_->setRetention(isOnSizePage_ ? shrink_.marks()->retention : nullptr);
+    chooseGraphOrCanvas();
     fitHeight();
     refreshSigns();
 }
@@ -574,11 +605,13 @@ void TimelineView::setExpanded(bool expanded)
 
 void TimelineView::fitHeight()
 {
-    if (!topic_->isHidden()) {
+    if (!traffic_->isHidden()) {
         matchLane_->hide();
         consumerLane_->hide();
-        topic_->fitHeight();
-        setFixedHeight(topic_->maximumHeight() + 1); // and the line below it
+        compactionLane_->setSpans({});
+        trialLane_->setSpans({});
+        traffic_->fitHeight();
+        setFixedHeight(traffic_->maximumHeight() + 1); // and the line below it
         return;
     }
 
@@ -768,6 +801,7 @@ void TimelineView::setAxis(TimelineAxisKind kind)
 {
     canvas_->setAxis(kind);
     context_.actions.action(QString::fromLatin1(kAxisActions.at(static_cast<std::size_t>(kind))))->setChecked(true);
+    chooseGraphOrCanvas();
 }
 
 void TimelineView::chooseOffset(std::int64_t offset)
@@ -907,7 +941,7 @@ void TimelineView::retranslate()
 void TimelineView::resizeEvent(QResizeEvent* event)
 {
     View::resizeEvent(event);
-    header_->setVisible(topic_->isHidden() && height() >= scaled(kCompactHeight));
+    header_->setVisible(traffic_->isHidden() && height() >= scaled(kCompactHeight));
     if (!expanded_) {
         fitHeight();
     }

@@ -1,7 +1,7 @@
 #pragma once
 // The timeline above the pages: the title, the menu for zoom and axis, the canvas, and a lane of consumers or matches.
 // It follows the document and the selection, and sets the selection. It reads the batches that the canvas wants to
-// show. For a whole topic, a TopicTimeline takes the place of all that.
+// show. For a whole topic, and for a partition by time, a TrafficView takes the place of all that.
 
 #include "ui/document/view.h"
 #include "ui/timeline/timeline_canvas.h"
@@ -16,14 +16,14 @@ class ConsumerLane;
 class MatchLane;
 class RangeBar;
 class RangeGauge;
+class RateFeed;
 class SelectedUnit;
 class ShownMatches;
 class ShrinkFeed;
 class ShrinkLane;
 class SignLegend;
 class TimelineOverview;
-class TopicTimeline;
-class TrafficFeed;
+class TrafficView;
 struct Selection;
 
 class TimelineView : public View {
@@ -36,6 +36,8 @@ public:
     TimelineCanvas* canvas() const { return canvas_; }
     /// From now on the view sets its own height, which never depends on what it shows.
     void setExpanded(bool expanded);
+    /// The page below it is another one.
+    void takePage() { chooseGraphOrCanvas(); }
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -45,6 +47,7 @@ private:
     void loadTransactions();
     void showMenu(const QPoint& globalPos, qint64 offset, const QString& description);
     void fillZoomMenu();
+    void chooseGraphOrCanvas();
     void reload();
     void grow();
     void takeFindings();
@@ -85,7 +88,7 @@ private:
     SignLegend* legend_;
     QPushButton* zoom_;
     TimelineCanvas* canvas_;
-    TrafficFeed* traffic_;
+    RateFeed* rates_;
     RangeGauge* gauge_;
     MatchLane* matchLane_;
     ConsumerLane* consumerLane_;
@@ -94,7 +97,7 @@ private:
     AccountLegend* sum_;
     TimelineOverview* overview_;
     RangeBar* range_;
-    TopicTimeline* topic_;
+    TrafficView* traffic_;
     QString place_;                // of the document, when it was last read
     std::optional<bool> expanded_; // nothing: the owner sets the height
     bool isOnSizePage_ = false;

@@ -54,6 +54,9 @@ ValueRange TimelineCanvas::offsets() const
 /// Whether so few segments are in view that their batches should be read.
 bool TimelineCanvas::isNear() const
 {
+    if (axis_.kind() == TimelineAxisKind::Time) { // batches would not lie at their times
+        return false;
+    }
     // The Size page labels the segment, so there the batches of a single one need a zoom too.
     const bool opensAtOnce = data_.segments.size() == 1 && retention_ == nullptr;
     return opensAtOnce || (isZoomed() && segmentsInView(data_, axis_, scale()) <= kNearSegments);
@@ -290,6 +293,9 @@ void TimelineCanvas::zoomTo(TimelineLevel level, std::int64_t offset)
         show({axis_.segmentRange(*row - std::min(*row, kNeighbours)).from,
               axis_.segmentRange(std::min(*row + kNeighbours, data_.segments.size() - 1)).to});
     } else {
+        if (axis_.kind() == TimelineAxisKind::Time) {
+            emit offsetAxisNeeded();
+        }
         goal_ = {level, offset};
         reachGoal();
         if (goal_) {

@@ -1,185 +1,193 @@
-// What the timeline says about the write rate, the crosshair and a selected range.
+#include "ui/timeline/traffic_words.h"
 
-#include <QCoreApplication>
 #include <QDateTime>
+#include <QLocale>
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 
-#include "ui/timeline/timeline_words.h"
+#include "ui/document/listed_query.h"
 #include "ui/widgets/words.h"
 
-namespace ui::timelineWords {
+namespace ui {
 
 namespace {
 
-class TrafficWords {
-    Q_DECLARE_TR_FUNCTIONS(ui::TimelineView)
-};
-
-QString withTwoDigits(double value)
+QString timeToTheSecond(std::int64_t ms)
 {
-    return QLocale().toString(value, 'f', value < 9.95 ? 1 : 0);
-}
-
-/// In the shortest unit of time in which it is at least 1, or else per hour. `amount` has a place for the number.
-QString perUnitOfTime(double perSecond, const QString& amount)
-{
-    if (perSecond >= 1) {
-        return TrafficWords::tr("%1/s").arg(amount.arg(withTwoDigits(perSecond)));
-    }
-    if (perSecond * 60 >= 1) {
-        return TrafficWords::tr("%1/min").arg(amount.arg(withTwoDigits(perSecond * 60)));
-    }
-    return TrafficWords::tr("%1/h").arg(amount.arg(withTwoDigits(perSecond * 3600)));
-}
-
-QString dayAndTime(core::TimestampMs time)
-{
-    if (time.value < 0 || time.value >= core::kYear10000) {
-        return formatTime(time.value);
-    }
-    //: in QDateTime::toString() form, as in "30 Dec 11:15:45"
-    return QLocale().toString(shownDateTime(time.value), TrafficWords::tr("d MMM HH:mm:ss"));
-}
-
-/// Rounded down, so that a compacted segment never has 100 % left.
-QString percentLeft(double share)
-{
-    return withTwoDigits(share < 0.1 ? 100 * share : std::floor(100 * share + 1e-9));
-}
-
-double shareLeftOf(const core::SegmentTraffic& compacted)
-{
-    const core::TrafficPoint& last = compacted.points.back();
-    return static_cast<double>(last.records) / static_cast<double>(last.offset - compacted.points.front().offset);
-}
-
-/// Between the points of the write rate.
-std::optional<core::TimestampMs> estimatedTimeOf(core::Offset offset, const TimelineData& data)
-{
-    const std::optional<std::size_t> row = data.segmentAt(offset.value);
-    if (!row || !data.segments[*row].hasTraffic(core::SegmentTraffic::Kind::Rate)) {
-        return std::nullopt;
-    }
-    const std::vector<core::TrafficPoint>& points = data.segments[*row].traffic->points;
-    const auto after = std::ranges::upper_bound(points, offset, {}, &core::TrafficPoint::offset);
-    if (after == points.begin() || after == points.end()) {
-        return std::nullopt;
-    }
-    const core::TrafficPoint& before = after[-1];
-    const double share =
-        static_cast<double>(offset + 1 - before.offset) / static_cast<double>(after->offset - before.offset);
-    return before.time + std::llround(share * static_cast<double>(after->time - before.time));
-}
-
-bool hasRecordAtEachOffset(const ValueRange& offsets, const core::Account* account)
-{
-    const core::AccountRange* const range = account != nullptr ? account->at({offsets.from}) : nullptr;
-    return range != nullptr && account->onlyRecords && range->state == core::OffsetState::Readable &&
-           range->holes == 0 && offsets.to <= range->offsets.to.value;
+    return formatTime(ms).section(u'.', 0, 0);
 }
 
 } // namespace
 
-QString segmentSize(const TimelineSegment& segment)
+QString TrafficWords::length(std::int64_t ms)
 {
-    const QString size = formatBytes(segment.bytes);
-    if (segment.hasTraffic(core::SegmentTraffic::Kind::Compacted)) {
-        return TrafficWords::tr("%1 · %2 % left").arg(size, percentLeft(shareLeftOf(*segment.traffic)));
+    // From ten of a unit on, the next smaller one says nothing.
+    constexpr std::int64_t kManyUnits = 10;
+    constexpr std::array<std::int64_t, 5> kUnitsMs = {86'400'000, 3'600'000, 60'000, 1000, 1};
+    std::size_t unit = 0;
+    while (unit + 1 < kUnitsMs.size() && ms < kUnitsMs[unit]) {
+        ++unit;
     }
-    if (segment.hasTraffic(core::SegmentTraffic::Kind::OutOfOrder) && !segment.active) {
-        return TrafficWords::tr("%1 · timestamps out of order").arg(size);
-    }
-    return segment.active ? TrafficWords::tr("%1 · active").arg(size) : size;
+    const bool hasTwoUnits = ms < kManyUnits * kUnitsMs[unit] && unit + 2 < kUnitsMs.size();
+    const std::int64_t step = kUnitsMs[hasTwoUnits ? unit + 1 : unit];
+    return formatDuration((ms + step / 2) / step * step);
 }
 
-QString trafficNote(const TimelineSegment& segment)
+QString TrafficWords::roughTimes(const core::TimeSpan& times)
 {
-    if (segment.hasTraffic(core::SegmentTraffic::Kind::OutOfOrder)) {
-        return TrafficWords::tr("timestamps out of order, so no write rate");
+    constexpr std::int64_t kMinuteMs = 60'000;
+    const std::int64_t step = times.last - times.first >= 10 * kMinuteMs ? kMinuteMs : 1000;
+    const auto rounded = [step](std::int64_t ms) { return (ms + step / 2) / step * step; };
+    return timeSpanText({.first = rounded(times.first), .last = rounded(times.last) - 1});
+}
+
+QString TrafficWords::days(const core::TimeSpan& times)
+{
+    const QDate first = shownDateTime(times.first).date();
+    const QDate last = shownDateTime(times.last).date();
+    if (first == last) {
+        return formatTimeShort(times.first);
     }
-    if (segment.hasTraffic(core::SegmentTraffic::Kind::Compacted)) {
-        return TrafficWords::tr("compaction left %1 % of the offsets").arg(percentLeft(shareLeftOf(*segment.traffic)));
+    if (first.year() == last.year() && first.month() == last.month()) {
+        //: days of one month: %1 and %2 are their numbers, %3 is the month's short name, and %4 the year
+        return tr("%1 to %2 %3 %4")
+            .arg(QString::number(first.day()), QString::number(last.day()),
+                 QLocale().monthName(last.month(), QLocale::ShortFormat), QString::number(last.year()));
     }
-    if (segment.traffic == nullptr || segment.traffic->pauses.empty()) {
+    //: two dates
+    return tr("%1 to %2").arg(formatTimeShort(times.first), formatTimeShort(times.last));
+}
+
+QString TrafficWords::perBar(std::int64_t barMs)
+{
+    const QString words = formatDuration(barMs);
+    //: below "Records" on the axis of a graph; %1 is "min", or a length such as "5 min"
+    return tr("per %1").arg(words.startsWith(u"1 ") ? words.mid(2) : words);
+}
+
+QString TrafficWords::amountOnAxis(double amount, core::TrafficMeasure measure)
+{
+    if (measure == core::TrafficMeasure::Bytes && amount > 0) {
+        return formatBytes(static_cast<std::uint64_t>(amount)).remove(QLocale().decimalPoint() + QStringLiteral("0"));
+    }
+    if (amount >= 1e6) {
+        return QLocale().toString(amount / 1e6, 'f', 0) + u'M';
+    }
+    return amount >= 1e4 ? QLocale().toString(amount / 1e3, 'f', 0) + u'k' : formatCount(std::llround(amount));
+}
+
+QString TrafficWords::amount(double sum, core::TrafficMeasure measure, bool isExact)
+{
+    const auto whole = static_cast<std::uint64_t>(std::llround(sum));
+    const QString words =
+        measure == core::TrafficMeasure::Bytes ? formatBytes(whole) : tr("%Ln record(s)", nullptr, pluralCount(whole));
+    //: an estimate; %1 is "1,134 records" or "2 MiB"
+    return isExact ? words : tr("about %1").arg(words);
+}
+
+QString TrafficWords::recordsDuring(const TrafficScene& scene, const core::TimeSpan& times)
+{
+    const KnownTraffic::Sum all = scene.content->all.sum(core::gridOfOneBar(times), scene.measure);
+    QString words = amount(all.bars.ofAll.front(), scene.measure, all.isExact);
+
+    if (scene.content->matches.whole != nullptr) {
+        const KnownTraffic::Sum matches =
+            scene.content->matches.sum(core::gridOfOneBar(times), core::TrafficMeasure::Records);
+        const QString number = formatCount(std::llround(matches.bars.ofAll.front()));
+        //: %1 is "1,134 records", and %2 the number of those that match the filter
+        words = tr("%1, %2 match").arg(words, matches.isExact ? number : tr("about %1").arg(number));
+    }
+    return QStringLiteral("%1 · %2").arg(timeSpanText(times), words);
+}
+
+QString TrafficWords::recordsInLane(const TrafficScene& scene, std::size_t lane, std::size_t bar)
+{
+    return QStringLiteral("%1 · %2").arg(
+        timeSpanText(scene.timesOfBar(bar)),
+        amount(scene.all.bars.ofPartition[lane][bar], scene.measure, scene.all.isExact));
+}
+
+QString TrafficWords::pause(const TrafficScene& scene, const core::TimeSpan& times)
+{
+    const bool isSure = scene.content->all.whole->source == core::Traffic::Source::Records;
+    return (isSure ? tr("No records for %1") : tr("No records for about %1")).arg(length(times.last - times.first));
+}
+
+QString TrafficWords::pauseInFull(const TrafficScene& scene, const core::TimeSpan& times)
+{
+    //: %1 is "No records for 25 min", and %4 a time zone
+    return tr("%1, from %2 to %3 %4")
+        .arg(pause(scene, times), timeToTheSecond(times.first), timeToTheSecond(times.last), zoneName());
+}
+
+QString TrafficWords::hole(ShownHole::Kind kind)
+{
+    switch (kind) {
+    case ShownHole::Kind::Corrupt:
+        return tr("Corrupt data");
+    case ShownHole::Kind::Missing:
+        return tr("Missing offsets");
+    case ShownHole::Kind::Removed:
+        break;
+    }
+    return tr("Offsets without records, as after compaction");
+}
+
+QString TrafficWords::mark(const EventMark& mark)
+{
+    // Each partition has its own event for what is one change of the leader.
+    constexpr qsizetype kMostCompared = 100;
+    QStringList titles = {localized(mark.main->title)};
+    for (const core::TrafficEvent& event :
+         mark.events.first(std::min<std::size_t>(mark.events.size(), kMostCompared))) {
+        titles << localized(event.title);
+    }
+    titles.removeDuplicates();
+    if (titles.size() <= 2) {
+        return titles.join(QStringLiteral(" · "));
+    }
+    return tr("%1 and %Ln more", nullptr, pluralCount(mark.events.size() - 1)).arg(titles.front());
+}
+
+QString TrafficWords::event(const core::TrafficEvent& event)
+{
+    return QStringLiteral("%1 · %2").arg(timeToTheSecond(event.time), localized(event.title));
+}
+
+QString TrafficWords::eventInFull(const core::TrafficEvent& event)
+{
+    return paragraphOf(
+        {TrafficWords::event(event), localized(event.evidence),
+         event.isZoneAssumed ? tr("The log does not show its time zone, so it is taken as UTC.") : QString()});
+}
+
+QString TrafficWords::lane(const TrafficScene& scene, std::size_t lane)
+{
+    return tr("Partition %1").arg(scene.content->log->partitions[scene.content->lanes[lane]].label);
+}
+
+QString TrafficWords::summary(const TrafficScene& scene)
+{
+    constexpr std::size_t kMostNamed = 10;
+    if (!scene.content->hasTimes()) {
         return {};
     }
-    const core::TrafficPause longest = std::ranges::max(segment.traffic->pauses, {}, &core::TrafficPause::ms);
-    return TrafficWords::tr("%1 pause after %2").arg(pauseLength(longest.ms()), dayAndTime(longest.before.time));
+    //: %3 is a time zone
+    QStringList sentences = {
+        tr("From %1 to %2 %3")
+            .arg(timeToTheSecond(scene.scale.range().from), timeToTheSecond(scene.scale.range().to), zoneName())};
+    if (scene.selected) {
+        sentences << recordsDuring(scene, *scene.selected);
+    }
+    for (const core::TimeSpan& each : std::span(scene.pauses).first(std::min(scene.pauses.size(), kMostNamed))) {
+        sentences << pauseInFull(scene, each);
+    }
+    for (const EventMark& each : std::span(scene.eventMarks).first(std::min(scene.eventMarks.size(), kMostNamed))) {
+        sentences << QStringLiteral("%1 · %2").arg(timeToTheSecond(each.main->time), mark(each));
+    }
+    return paragraphOf(sentences);
 }
 
-QString rate(double perSecond)
-{
-    return perUnitOfTime(perSecond, QStringLiteral("%1"));
-}
-
-QString pauseLength(std::int64_t ms)
-{
-    const double minutes = static_cast<double>(ms) / 60'000;
-    if (minutes >= 48 * 60) {
-        return QCoreApplication::translate("ui::Words", "%1 d").arg(withTwoDigits(minutes / 60 / 24));
-    }
-    if (minutes >= 60) {
-        return QCoreApplication::translate("ui::Words", "%1 h").arg(withTwoDigits(minutes / 60));
-    }
-    return minutes >= 1 ? QCoreApplication::translate("ui::Words", "%1 min").arg(withTwoDigits(minutes))
-                        : formatDuration(ms);
-}
-
-QString crosshair(const core::NearestEntry& entry, const TimelineData& data, std::span<const RateBar> rates)
-{
-    QStringList parts;
-    if (entry.time) {
-        parts << dayAndTime(*entry.time);
-    } else if (const std::optional<core::TimestampMs> time = estimatedTimeOf(entry.offset, data)) {
-        parts << TrafficWords::tr("about %1").arg(dayAndTime(*time));
-    }
-
-    const RateBar* const bar = rateBarAt(rates, entry.offset.value);
-    if (bar != nullptr && bar->shareLeft) {
-        parts << TrafficWords::tr("compaction left %1 % of the offsets").arg(percentLeft(*bar->shareLeft));
-    } else if (bar != nullptr && bar->perSecond > 0) {
-        parts << perUnitOfTime(bar->perSecond, TrafficWords::tr("%1 records"));
-    }
-    if (entry.bytesToNext) {
-        parts << TrafficWords::tr("%1 to the next entry")
-                     .arg(formatBytes(static_cast<std::uint64_t>(*entry.bytesToNext)));
-    }
-    return parts.join(QStringLiteral(" · "));
-}
-
-QString range(const ValueRange& offsets, const std::optional<core::RangeFigures>& figures, const TimelineData& data)
-{
-    QStringList parts;
-    const bool isCounted = figures && figures->records && std::cmp_equal(figures->offsets.size(), offsets.span());
-    const std::uint64_t count = isCounted ? static_cast<std::uint64_t>(*figures->records) : offsets.span();
-    const int records = pluralCount(count);
-    if (std::cmp_equal(records, count) && (isCounted || hasRecordAtEachOffset(offsets, data.account.get()))) {
-        parts << TrafficWords::tr("%Ln record(s)", nullptr, records);
-    } else {
-        parts << TrafficWords::tr("%1 offsets").arg(formatCount(offsets.span()));
-    }
-
-    if (figures) {
-        parts << formatBytes(figures->bytes);
-    }
-    if (figures && figures->earliest && figures->latest) {
-        const QDateTime end = shownDateTime(figures->latest->value);
-        const bool isOneDay = shownDateTime(figures->earliest->value).date() == end.date();
-        parts << TrafficWords::tr("%1 to %2")
-                     .arg(dayAndTime(*figures->earliest),
-                          isOneDay ? end.time().toString() : dayAndTime(*figures->latest))
-              << formatDuration(*figures->latest - *figures->earliest);
-    }
-    return parts.join(QStringLiteral(" · "));
-}
-
-QString unread(const UnreadPart& part)
-{
-    return (part.isOfSearch ? TrafficWords::tr("Not searched from offset %1")
-                            : TrafficWords::tr("Not read from offset %1"))
-        .arg(formatOffset(part.from));
-}
-
-} // namespace ui::timelineWords
+} // namespace ui

@@ -1,18 +1,60 @@
 #include "ui/widgets/filter_field.h"
 
+#include <QAbstractButton>
 #include <QKeyEvent>
 #include <QPainter>
 
+#include "ui/widgets/fonts.h"
 #include "ui/widgets/style_paint.h"
+#include "ui/widgets/widgets.h"
 
 namespace ui {
 
+namespace {
+
+constexpr int kFilterTextInset = 6;
+
+class FilterChip : public QAbstractButton {
+public:
+    using QAbstractButton::QAbstractButton;
+
+    QSize sizeHint() const override
+    {
+        const QFontMetrics metrics(secondaryFont());
+        return {metrics.horizontalAdvance(words()) + scaled(10), metrics.height() + 2};
+    }
+
+protected:
+    void paintEvent(QPaintEvent* /*event*/) override
+    {
+        const Tints tints = Tints::current();
+        QPainter painter(this);
+        drawRounded(&painter, rect(), Qt::NoPen, tints.color(Tint::Selected), kCornerRadius);
+        drawElided(&painter, rect(), words(), secondaryFont(), tints.color(Tint::Text), Qt::AlignHCenter);
+        if (hasFocus()) {
+            drawFocus(&painter, rect(), false);
+        }
+    }
+
+private:
+    QString words() const { return text() + QStringLiteral(" ×"); }
+};
+
+} // namespace
+
 FilterField::FilterField(QWidget* parent)
     : QLineEdit(parent)
+    , chip_(new FilterChip(this))
 {
+    chip_->setObjectName(QStringLiteral("filter.chip"));
+    chip_->setCursor(Qt::PointingHandCursor);
+    chip_->hide();
+    connect(chip_, &QAbstractButton::clicked, this, &FilterField::chipRemoved);
+    onEvent(this, {QEvent::Resize}, [this] { placeChip(); });
+
     setFrame(false); // drawn here
     setClearButtonEnabled(true);
-    setTextMargins(6, 0, 2, 0);
+    setTextMargins(kFilterTextInset, 0, 2, 0);
     QPalette clear = palette();
     clear.setColor(QPalette::Base, Qt::transparent);
     setPalette(clear);
@@ -25,6 +67,26 @@ void FilterField::setState(State state)
     update();
 }
 
+void FilterField::setChip(const QString& text, const QString& removal)
+{
+    if (text.isEmpty() && chip_->hasFocus()) {
+        setFocus();
+    }
+    chip_->setText(text);
+    chip_->setToolTip(removal);
+    chip_->setAccessibleDescription(removal);
+    chip_->setVisible(!text.isEmpty());
+    placeChip();
+}
+
+/// It follows the icon, which is as wide as the field is high.
+void FilterField::placeChip()
+{
+    const QSize size = chip_->sizeHint().boundedTo({width() / 2, height()});
+    chip_->setGeometry({{height() + 2, (height() - size.height()) / 2}, size});
+    setTextMargins(kFilterTextInset + (chip_->isHidden() ? 0 : size.width()), 0, textMargins().right(), 0);
+}
+
 QString FilterField::offeredRest() const
 {
     const bool isTypingAtEnd = hasFocus() && !hasSelectedText() && cursorPosition() == text().size();
@@ -35,6 +97,11 @@ bool FilterField::event(QEvent* event)
 {
     if (event->type() == QEvent::KeyPress) {
         const auto* const key = static_cast<QKeyEvent*>(event);
+        if (key->key() == Qt::Key_Backspace && !chip_->isHidden() && cursorPosition() == 0 && !hasSelectedText() &&
+            !key->isAutoRepeat()) {
+            emit chipRemoved();
+            return true;
+        }
         const bool accepts = (key->key() == Qt::Key_Tab || key->key() == Qt::Key_Right) && !key->modifiers();
         if (const QString rest = accepts ? offeredRest() : QString(); !rest.isEmpty()) {
             insert(rest);

@@ -5,6 +5,8 @@
 
 #include <functional>
 
+class QAbstractButton;
+
 namespace ui {
 
 class FilterField : public QLineEdit {
@@ -15,6 +17,11 @@ public:
     void setState(State state);
     /// What `restOf` returns for the text stands in grey behind the cursor. Tab or Right accepts it.
     void setCompletion(std::function<QString(const QString&)> restOf) { restOf_ = std::move(restOf); }
+    /// A condition that was not typed stands before the text, and a click removes it. Empty: there is none.
+    void setChip(const QString& text, const QString& removal);
+
+signals:
+    void chipRemoved();
 
 protected:
     bool event(QEvent* event) override;
@@ -22,7 +29,9 @@ protected:
 
 private:
     QString offeredRest() const;
+    void placeChip();
 
+    QAbstractButton* chip_;
     std::function<QString(const QString&)> restOf_;
     State state_ = State::Empty;
 };

@@ -11,6 +11,9 @@
 
 #include <algorithm>
 
+#include "ui/bytes/fields_panel.h"
+#include "ui/document/document.h"
+#include "ui/records/counts_panel.h"
 #include "ui/widgets/fonts.h"
 #include "ui/widgets/style_paint.h"
 #include "ui/widgets/widgets.h"
@@ -86,18 +89,21 @@ protected:
 
 PaneArea::PaneArea(const ViewContext& context, QWidget* page, QWidget* parent)
     : QWidget(parent)
+    , document_(context.document)
     , page_(page)
     , split_(new QSplitter(this))
     , pane_(new QWidget(this))
     , panels_(new QSplitter(pane_))
     , fields_(findView(QStringLiteral("fields"))->make(context, panels_))
     , bytes_(findView(QStringLiteral("bytes"))->make(context, panels_))
+    , counts_(new CountsPanel(context, pane_))
     , cover_(new AbsenceCover(context, panels_))
     , handle_(new DrawerHandle(this))
 {
     pane_->setObjectName(QStringLiteral("pane"));
     setGround(pane_, Tint::Base, Qt::LeftEdge);
-    layRow(pane_, {panels_});
+    layRow(pane_, {panels_, counts_});
+    counts_->setMinimumSize(kLeastPanelSize);
     for (View* const view : {fields_, bytes_}) {
         view->setMinimumSize(kLeastPanelSize); // or the buttons of its header would decide how wide the pane is
         panels_->addWidget(view);
@@ -133,6 +139,15 @@ PaneArea::PaneArea(const ViewContext& context, QWidget* page, QWidget* parent)
         }
         emit sizesDragged();
     });
+    connect(&context.pages, &Pages::countsRequested, this, [this](const std::optional<core::RecordField>& field) {
+        if (field) {
+            counts_->countBy({core::CountedField::Kind::Field, *field});
+        }
+        showCounts(true);
+    });
+    connect(counts_, &CountsPanel::fieldsWanted, this, [this] { showCounts(false); });
+    connect(&context.pages, &Pages::recordRequested, this, [this] { showCounts(false); });
+    connect(&context.document, &Document::glanceReady, this, &PaneArea::arrange);
     afterRestyle(this, [this] { arrange(); });
     arrange();
 }
@@ -173,6 +188,21 @@ void PaneArea::setDrawerOpen(bool open)
     emit drawerChanged();
 }
 
+void PaneArea::showCounts(bool shown)
+{
+    const bool hadFocus = pane_->isAncestorOf(QApplication::focusWidget());
+    hasShownCounts_ = hasShownCounts_ || shown;
+    if (std::exchange(wantsCounts_, shown) != shown) {
+        arrange();
+    }
+    if (shown) {
+        setDrawerOpen(true);
+    }
+    if (hadFocus) {
+        (shown ? counts_ : fields_)->setFocus();
+    }
+}
+
 void PaneArea::resizeEvent(QResizeEvent*)
 {
     arrange();
@@ -196,17 +226,22 @@ void PaneArea::arrange()
         split_->addWidget(pane_);
     }
 
-    const bool hasPanel = arrangement_.showsFields || arrangement_.showsBytes;
+    const bool isBesideList = arrangement_.isBesidePage && arrangement_.showsPage;
+    const bool showsCounts = wantsCounts_ && isBesideList;
+    const bool hasPanel = arrangement_.showsFields || arrangement_.showsBytes || showsCounts;
+    static_cast<FieldsPanel*>(fields_)->offerCounts(isBesideList && (document_.isLogDir() || hasShownCounts_));
+    panels_->setVisible(!showsCounts);
+    counts_->setVisible(showsCounts);
     page_->setVisible(arrangement_.showsPage);
     fields_->setVisible(arrangement_.showsFields);
     bytes_->setVisible(arrangement_.showsBytes);
     pane_->setVisible(hasPanel && !isDrawerClosed());
     pane_->layout()->setContentsMargins(isDrawer_ ? 1 : 0, 0, 0, 0); // the drawer's edge
-    handle_->setText(tr("Fields and Bytes"));
+    handle_->setText(showsCounts ? tr("Counts") : tr("Fields and Bytes"));
     handle_->setChecked(isDrawerOpen_);
     handle_->setVisible(isDrawer_ && hasPanel);
     // The cover explains an offset without a record in place of the two panels. It belongs to the record list only.
-    cover_->setAllowed(arrangement_.isBesidePage);
+    cover_->setAllowed(arrangement_.isBesidePage && !showsCounts);
 
     if (isDrawer_) {
         placeDrawer();

@@ -1,7 +1,8 @@
 #pragma once
 // The room below the timeline: the page, and the pane with Fields and Bytes. The pane stands to the right of the record
-// list, and below any other page. Where the list and the pane do not fit side by side, the pane becomes a drawer that
-// opens over the list, and a labelled handle at the edge shows that it is there.
+// list, and below any other page. Beside the list, it can show Counts instead. Where the list and the pane do not fit
+// side by side, the pane becomes a drawer that opens over the list, and a labelled handle at the edge shows that it is
+// there.
 
 #include <QWidget>
 
@@ -13,6 +14,7 @@ class QSplitter;
 namespace ui {
 
 class AbsenceCover;
+class CountsPanel;
 
 class PaneArea : public QWidget {
     Q_OBJECT
@@ -38,6 +40,7 @@ public:
     /// Whether this is the id of one of its panels.
     static bool holds(const QString& id);
     View* panel(const QString& id) const;
+    CountsPanel& counts() const { return *counts_; }
     QAbstractButton* drawerHandle() const { return handle_; }
 
     void setArrangement(const Arrangement& arrangement);
@@ -56,22 +59,27 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
+    void showCounts(bool shown);
     bool needsDrawer() const;
     void arrange();
     void placeDrawer();
     void placePane();
     void dividePane(QSize pane);
 
+    const Document& document_;
     QWidget* page_;
     QSplitter* split_; // between the page and the pane
     QWidget* pane_;
     QSplitter* panels_;
     View* fields_;
     View* bytes_;
+    CountsPanel* counts_;
     AbsenceCover* cover_;
     QAbstractButton* handle_;
     Arrangement arrangement_;
     Sizes sizes_;
+    bool wantsCounts_ = false;
+    bool hasShownCounts_ = false; // until then, a partition has no switch for them
     bool isDrawer_ = false;
     bool isDrawerOpen_ = false;
 };

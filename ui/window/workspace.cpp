@@ -15,6 +15,7 @@
 #include "ui/document/shown_affected.h"
 #include "ui/document/shown_topic.h"
 #include "ui/document/stored_results.h"
+#include "ui/records/counts_panel.h"
 #include "ui/records/log_view.h"
 #include "ui/records/record_actions.h"
 #include "ui/timeline/timeline_view.h"
@@ -343,6 +344,7 @@ void Workspace::showPage(const QString& wanted)
     selection_->setPage(id, !page_.isEmpty());
     previousPage_ = page_.isEmpty() ? previousPage_ : page_;
     page_ = id;
+    static_cast<TimelineView*>(timeline_)->takePage();
     timeline_->setVisible(isTimelineShown());
     emit pageChanged(page_);
 }
@@ -507,7 +509,7 @@ bool Workspace::isLoaded() const
     }
     const View* view = views_.value(page_);
     return document_->isAssessed() && !document_->starts().isPredicting() && (view == nullptr || view->isLoaded()) &&
-           (!isTimelineShown() || timeline_->isLoaded());
+           (!isTimelineShown() || timeline_->isLoaded()) && paneArea_->counts().isLoaded();
 }
 
 } // namespace ui

@@ -2,6 +2,7 @@
 #include <atomic>
 #include <utility>
 
+#include "app/cli/listings/cli_count_by.h"
 #include "app/cli/listings/cli_listings.h"
 #include "app/cli/listings/cli_records_of_topic.h"
 #include "app/cli/listings/cli_search.h"
@@ -137,6 +138,7 @@ public:
             session_.failUsage(TR("--include-deleted cannot be combined with --read-committed or --latest-per-key"));
             return false;
         }
+        countedBy_ = arguments.countBy ? countedByOf(session_) : std::nullopt;
         noteOffsetHabits(session_);
         times_ = timeBoundsOf(session_);
         if (session_.failed()) {
@@ -158,7 +160,10 @@ public:
         return true;
     }
 
-    bool printsTable() const { return !session_.arguments().count && !session_.arguments().csv && !raw_; }
+    bool printsTable() const
+    {
+        return !session_.arguments().count && !session_.arguments().csv && !raw_ && !countedBy_;
+    }
 
     void writeRawValue()
     {
@@ -176,14 +181,19 @@ public:
             addNote(core::sentence(TR("A record is counted once for each replica that has it. To count "
                                       "it once, pass only one directory of each partition.")));
         }
-        if (const core::Text uncommitted = uncommitted_.note(); !uncommitted.empty()) {
-            addNote(core::sentencesAsOneText(
-                {uncommitted, core::sentence(TR("To leave those out, add --read-committed."))}));
-        }
+        noteUncommitted();
         if (controlRecords_ > 0) {
             addNote(core::sentence(TR("Control records, such as transaction markers, make up %1 of these. "
                                       "--read-committed leaves them out, along with aborted records."),
                                    {core::arg::count(controlRecords_)}));
+        }
+    }
+
+    void noteUncommitted()
+    {
+        if (const core::Text uncommitted = uncommitted_.note(); !uncommitted.empty()) {
+            addNote(core::sentencesAsOneText(
+                {uncommitted, core::sentence(TR("To leave those out, add --read-committed."))}));
         }
     }
 
@@ -235,12 +245,20 @@ public:
     void listTogether(std::vector<Target> targets)
     {
         const ListedRecords listed = listAsTopic(session_, case_, targets_, std::move(targets),
-                                                 {.look = look_, .search = wanted_.value_or(core::BatchFilter()), .times = times_, .start = since_, .raw = raw_ ? &*raw_ : nullptr});
+                                                 {.look = look_,
+                                                  .search = wanted_.value_or(core::BatchFilter()),
+                                                  .times = times_,
+                                                  .start = since_,
+                                                  .raw = raw_ ? &*raw_ : nullptr,
+                                                  .countedBy = countedBy_});
         matches_ = listed.records;
         controlRecords_ = listed.controlRecords;
         uncommitted_ = listed.uncommitted;
         marked_ = listed.hasUnverified;
         std::ranges::for_each(listed.notes, [this](const core::Text& note) { addNote(note); });
+        if (countedBy_) {
+            noteUncommitted();
+        }
     }
 
     ListedTargets& targets() { return targets_; }
@@ -711,7 +729,8 @@ private:
     std::shared_ptr<const core::ListedPartition> listed_; // of the current target
     std::uint64_t left_;
     std::optional<RawValue> raw_;
-    
+    std::optional<core::CountedBy> countedBy_;
+
     std::optional<core::CommittedReader> consumer_; // with --read-committed
     std::string waitingTitle_;                      // of the current table, until it has a row
     bool hasRows_ = false;

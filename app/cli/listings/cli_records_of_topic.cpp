@@ -3,7 +3,7 @@
 //  2. Turn the options that select records into an offset at which each partition starts, and one filter. With
 //     --latest-per-key, --until and --to instead say which records exist, and the filter chooses among the latest ones.
 //  3. Read the list, in its own order or through a core::TimeOrder. A PartitionRenderer turns each entry into text, and
-//     TopicTable::take() prints that.
+//     TopicTable::take() prints that. With --count-by, a core::RecordCounter takes the entries instead.
 //
 // A merge renders ahead of what is printed, and --limit can end it anywhere. So each text begins with a RowKind, and
 // nothing is counted or told before its row is taken.
@@ -15,6 +15,7 @@
 #include <fmt/format.h>
 #include <tuple>
 
+#include "app/cli/listings/cli_count_by.h"
 #include "app/cli/listings/cli_search.h"
 #include "core/base/escape.h"
 #include "core/records/query/committed_reader.h"
@@ -81,7 +82,7 @@ struct TopicLook {
     core::RecordLook records;
     core::RowFormat format;
 
-    bool isTable() const { return !arguments.count && !arguments.csv && listing.raw == nullptr; }
+    bool isTable() const { return !arguments.count && !arguments.csv && listing.raw == nullptr && !listing.countedBy; }
 };
 
 class PartitionRenderer {
@@ -193,7 +194,7 @@ public:
         , source_(source)
         , arguments_(session.arguments())
         , look_{arguments_, listing, listing.look, session.rowFormat(core::recordColumns(listing.look))}
-        , left_(arguments_.limit.value_or(UINT64_MAX))
+        , left_(listing.countedBy ? UINT64_MAX : arguments_.limit.value_or(UINT64_MAX))
     {
         look_.records.marksTombstones = arguments_.latestPerKey;
         sortByPartition(targets);
@@ -205,7 +206,9 @@ public:
         openList(subject);
         beginTable();
         chooseRecords();
-        if (arguments_.order == "time") {
+        if (look_.listing.countedBy) {
+            listCounts(*look_.listing.countedBy);
+        } else if (arguments_.order == "time") {
             listByTime();
         } else {
             listLatestByPartition();
@@ -281,7 +284,7 @@ private:
     void beginTable()
     {
         const bool namesPartitions = !targets_.front().heading().empty();
-        if (arguments_.csv) {
+        if (arguments_.csv && !look_.listing.countedBy) {
             heading_ = core::exportHeading(core::ExportFormat::Csv, /*withDir=*/namesPartitions, {},
                                            /*marksDeleted=*/arguments_.includeDeleted);
         }
@@ -357,9 +360,7 @@ private:
         const core::Result<core::TimePlace> from =
             arguments_.last ? order.startOfLast(*arguments_.last, context) : core::TimePlace();
 
-        const auto render = [this](const core::ListEntry& entry, std::string& out) {
-            renderers_[entry.place.partition].render(entry, out);
-        };
+        const auto render = [this](const core::ListEntry& entry, std::string& out) { renderEntry(entry, out); };
         text_ = std::exchange(heading_, {});
         const core::Result<std::int64_t> unsearched =
             from ? order.merge(from.value(), context, render, [this](const core::MergedRow& row) { return take(row); })
@@ -397,11 +398,55 @@ private:
         std::string row;
         const auto print = [&](const core::ListEntry& entry) {
             row.clear();
-            renderers_[number].render(entry, row);
+            renderEntry(entry, row);
             return row.empty() || take({.text = row, .partition = number});
         };
         const auto read = from ? list_->read(query_, from.value().place, end, context, print) : from;
         unsearched_ += read ? read.value().unsearched : 0;
+    }
+
+    /// The last or the latest records are found as for a listing. All others are counted on all threads.
+    void listCounts(const core::CountedBy& by)
+    {
+        core::RecordCounter counter(*list_, by);
+        if (arguments_.last || arguments_.latestPerKey) {
+            counted_.emplace(counter);
+            if (arguments_.order == "time") {
+                listByTime();
+            } else if (arguments_.latestPerKey) {
+                listLatestByPartition();
+            } else {
+                for (std::size_t number = 0; number < targets_.size() && goesOn(); ++number) {
+                    listPartition(number);
+                }
+            }
+            counted_->finish();
+            counted_.reset();
+        } else if (const core::Status done = counter.countAll(query_, session_.context()); !done) {
+            session_.fail(done.error());
+        }
+        if (session_.failed() || session_.mustEnd() || isRefused_) {
+            return;
+        }
+
+        const core::RecordCounts counts = counter.counts();
+        listed_.records = counts.totals.records;
+        listed_.uncommitted = counts.totals.uncommitted;
+        listed_.hasUnverified = counts.totals.unverified > 0;
+        unsearched_ += counts.totals.unsearched;
+        corruptPartitions_ = counts.totals.corruptPartitions;
+        std::ranges::copy(printCounts(session_, counts, by, look_.records.payload), std::back_inserter(listed_.notes));
+    }
+
+    /// A merge calls this on several threads, but on only one for each partition.
+    void renderEntry(const core::ListEntry& entry, std::string& out)
+    {
+        if (counted_) {
+            const std::lock_guard lock(countedMutex_);
+            counted_->take(entry);
+        } else {
+            renderers_[entry.place.partition].render(entry, out);
+        }
     }
 
     bool goesOn() const { return left_ > 0 && !session_.mustEnd(); }
@@ -545,6 +590,8 @@ private:
     core::ListQuery query_;
     std::shared_ptr<core::LatestRecords> latest_;
     bool isRefused_ = false;
+    std::optional<core::RecordCounter::Share> counted_; // while it takes the entries in place of the renderers
+    std::mutex countedMutex_;
 
     std::string heading_; // waits until there is something to list
     std::string text_;    // rows that are not written yet
@@ -562,7 +609,7 @@ private:
 
 bool listsAsTopic(const Arguments& arguments)
 {
-    return arguments.order == "time" || arguments.latestPerKey;
+    return arguments.order == "time" || arguments.latestPerKey || arguments.countBy;
 }
 
 ListedRecords listAsTopic(Session& session, LazyCase& subject, ListedTargets& source, std::vector<Target> targets,

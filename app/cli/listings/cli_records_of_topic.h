@@ -1,12 +1,12 @@
 #pragma once
-// `records --order time` and `records --latest-per-key`. Both show what a topic holds rather than what its files do, so
-// they leave out the directories that are no part of it, and print one table.
+// `records` with --order time, --latest-per-key or --count-by. They show what a topic holds rather than what its files
+// do, so they leave out the directories that are no part of it, and print one table.
 
 #include "app/cli/listings/listed_targets.h"
 #include "app/cli/listings/raw_value.h"
 #include "app/cli/listings/record_selection.h"
 #include "app/cli/session/cli_start_options.h"
-#include "core/records/query/match_count.h"
+#include "core/records/counts/count_by.h"
 #include "core/report/listings/record_rows.h"
 
 namespace app {
@@ -17,6 +17,7 @@ struct TopicListing {
     TimeBounds times = {};
     std::optional<core::TimestampMs> start = {}; // of --timestamp
     RawValue* raw = nullptr;                     // takes the records instead of the table
+    std::optional<core::CountedBy> countedBy = {};
 };
 
 struct ListedRecords {

@@ -26,32 +26,6 @@ constexpr AgeUnit kAgeUnits[] = {
     {"d day days", kMsOfDay},        {"w week weeks", 7 * kMsOfDay},
 };
 
-/// "-2h", "2h", "1h30m" and "2 hours ago" in milliseconds.
-std::optional<std::int64_t> parseAgeMs(std::string_view text)
-{
-    constexpr std::int64_t kLongestMs = kMsOfDay * 365'000;
-    text.remove_prefix(text.starts_with('-') ? 1 : 0);
-    text = text.ends_with(" ago") ? text.substr(0, text.rfind(' ')) : text;
-
-    std::optional<std::int64_t> age;
-    while (!text.empty()) {
-        std::uint32_t amount = 0;
-        const std::from_chars_result read = std::from_chars(text.data(), text.data() + text.size(), amount);
-        text.remove_prefix(static_cast<std::size_t>(read.ptr - text.data()));
-        const std::string_view name = text.substr(0, text.find_first_of("0123456789"));
-        text.remove_prefix(name.size());
-
-        const auto* const unit = std::ranges::find_if(kAgeUnits, [name](const AgeUnit& each) {
-            return std::ranges::count(core::piecesOf(each.names, " "), core::withoutBlanks(name)) > 0;
-        });
-        if (read.ec != std::errc{} || unit == std::end(kAgeUnits)) {
-            return std::nullopt;
-        }
-        age = std::min(age.value_or(0) + amount * unit->ms, kLongestMs);
-    }
-    return age;
-}
-
 std::optional<std::int64_t> parseTimeBefore(std::int64_t nowMs, std::string_view text)
 {
     if (text == "now") {
@@ -118,6 +92,31 @@ std::int64_t endOfUnit(const std::string& typed, std::int64_t first)
 }
 
 } // namespace
+
+std::optional<std::int64_t> parseAgeMs(std::string_view text)
+{
+    constexpr std::int64_t kLongestMs = kMsOfDay * 365'000;
+    text.remove_prefix(text.starts_with('-') ? 1 : 0);
+    text = text.ends_with(" ago") ? text.substr(0, text.rfind(' ')) : text;
+
+    std::optional<std::int64_t> age;
+    while (!text.empty()) {
+        std::uint32_t amount = 0;
+        const std::from_chars_result read = std::from_chars(text.data(), text.data() + text.size(), amount);
+        text.remove_prefix(static_cast<std::size_t>(read.ptr - text.data()));
+        const std::string_view name = text.substr(0, text.find_first_of("0123456789"));
+        text.remove_prefix(name.size());
+
+        const auto* const unit = std::ranges::find_if(kAgeUnits, [name](const AgeUnit& each) {
+            return std::ranges::count(core::piecesOf(each.names, " "), core::withoutBlanks(name)) > 0;
+        });
+        if (read.ec != std::errc{} || unit == std::end(kAgeUnits)) {
+            return std::nullopt;
+        }
+        age = std::min(age.value_or(0) + amount * unit->ms, kLongestMs);
+    }
+    return age;
+}
 
 PartitionSelection::PartitionSelection(const Arguments& arguments)
     : topics_(arguments.topics.begin(), arguments.topics.end())

@@ -24,6 +24,9 @@ private:
     std::set<std::string> unmatchedPartitions_;
 };
 
+/// "5m", "1h30m", "-2h" or "2 hours ago" in ms.
+std::optional<std::int64_t> parseAgeMs(std::string_view text);
+
 /// --since and --until.
 struct TimeBounds {
     std::optional<core::TimestampMs> since = {};

@@ -45,6 +45,7 @@ struct Arguments {
     bool includeDeleted = false;
     std::string order = {};
     bool latestPerKey = false;
+    std::optional<std::string> countBy = {};
 
     // kafka-dump-log.
     std::vector<std::string> files = {};

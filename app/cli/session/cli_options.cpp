@@ -90,6 +90,11 @@ CommandSpec recordsSpec()
          .target = &Arguments::latestPerKey,
          .help = TR("Only the latest committed record of each key; with --until, as of that time")},
         {.name = "count", .target = &Arguments::count, .help = TR("Print only the number of records")},
+        {.name = "count-by",
+         .value = "NAME",
+         .target = &Arguments::countBy,
+         .help = TR("Count the records for each value of a field or header, or by key, producer, partition or an "
+                    "interval such as time:5m")},
         {.name = "csv", .target = &Arguments::csv, .help = TR("Print CSV, including keys, values and headers")},
     };
     Options payloads = decodedPayload();

@@ -130,7 +130,7 @@ core::RunContext Session::context()
     if (summaries_ == nullptr) {
         const bool showsDensity = arguments_.command == "report" || arguments_.command == "index";
         summaries_ = std::make_shared<core::SegmentSummaries>(
-            core::SummaryLimits{.withExpectedIndexes = showsDensity, .withProducers = false});
+            core::SummaryLimits{.withExpectedIndexes = showsDensity, .withPartsForWindow = false});
     }
     core::RunContext context;
     // Someone who watches a disk wants each round to read it.

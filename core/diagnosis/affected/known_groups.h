@@ -7,6 +7,7 @@
 namespace core {
 
 /// Reads the groups from the newest records of __consumer_offsets that this broker and its peers have.
-GroupTable groupsKnownTo(const Case& subject, const Broker& broker, const RunContext& context);
+GroupTable groupsKnownTo(const Case& subject, const Broker& broker, const RunContext& context,
+                         const std::function<void(const GroupOffset&)>& onCommit = {});
 
 } // namespace core

@@ -26,6 +26,7 @@
 #include "core/diagnosis/producers/snapshot_glance.h"
 #include "core/diagnosis/producers/txn_index_glance.h"
 #include "core/records/statistics/producer_table.h"
+#include "core/records/traffic/walked_times.h"
 #include "core/storage/internal_topics/transaction_log.h"
 #include "core/storage/segment/segment_summaries.h"
 #include "core/storage/segment/walk_once.h"
@@ -81,6 +82,9 @@ public:
         }
         if (producers_) {
             producers_->take(block);
+        }
+        if (times_) {
+            times_->take(block);
         }
         std::span<const WalkedBatch> rest = block.batches;
         for (const DamagedRange& range : block.damage) {
@@ -161,8 +165,9 @@ private:
             if (run_.summaries->wantsExpectedIndexes()) {
                 expectedIndexes_.emplace(*segment_, context_.settings());
             }
-            if (run_.summaries->wantsProducers()) {
+            if (run_.summaries->wantsPartsForWindow()) {
                 producers_.emplace();
+                times_.emplace(*segment_);
             }
             // In a log dir, damage that shows only later can make a repair or the startup recover any segment.
             if (context_.partition().root->known || isRecoveryLikely()) {
@@ -212,6 +217,9 @@ private:
         if (producers_) {
             producers_->finishInto(*run_.summaries, log_);
         }
+        if (times_) {
+            times_->finish(log_, run_.summaries.get());
+        }
         if (recovery_) {
             recovery_->finish(isRecoveryLikely() ? RecoverySummary::Need::Likely : RecoverySummary::Need::Unlikely);
         }
@@ -227,6 +235,7 @@ private:
         recovery_.reset();
         expectedIndexes_.reset();
         producers_.reset();
+        times_.reset();
     }
 
     bool wasTruncated(const Segment& segment) const
@@ -316,6 +325,7 @@ private:
     std::optional<RecoveryFollower> recovery_;
     std::optional<ExpectedIndexesBuilder> expectedIndexes_;
     std::optional<SegmentProducersBuilder> producers_;
+    std::optional<WalkedTimesBuilder> times_;
 };
 
 void glanceAtFiles(CheckContext& context)

@@ -18,20 +18,6 @@ namespace core {
 
 namespace {
 
-/// "items", "0" and "sku" for items[0].sku.
-std::vector<std::string> stepsOfPath(std::string_view name)
-{
-    std::vector<std::string> steps;
-    for (std::size_t at = 0; at < name.size();) {
-        const std::size_t end = std::min(name.find_first_of(".[]", at), name.size());
-        if (end > at) {
-            steps.emplace_back(name.substr(at, end - at));
-        }
-        at = end + 1;
-    }
-    return steps;
-}
-
 bool mayBeArrayIndex(std::string_view step)
 {
     return step.find_first_not_of("0123456789") == std::string_view::npos;
@@ -58,13 +44,21 @@ bool leadsTo(std::span<const std::string> wanted, std::span<const std::string> a
     return wanted.empty();
 }
 
-/// Most keys do not, and are spared the search of their bytes.
-bool mayBeginJsonContainer(std::string_view text)
+} // namespace
+
+std::vector<std::string> stepsOfPath(std::string_view name)
 {
-    return !text.empty() && (text[0] == '{' || text[0] == '[' || static_cast<unsigned char>(text[0]) <= ' ');
+    std::vector<std::string> steps;
+    for (std::size_t at = 0; at < name.size();) {
+        const std::size_t end = std::min(name.find_first_of(".[]", at), name.size());
+        if (end > at) {
+            steps.emplace_back(name.substr(at, end - at));
+        }
+        at = end + 1;
+    }
+    return steps;
 }
 
-/// Unlike plain text or a binary number, which have no fields to miss.
 bool hasUnreadableFields(const SchemaDecoder& schemas, const Record& record, RecordPart part, Bytes payload)
 {
     if (schemas.anyField(record, part, {}, [](std::string_view) { return true; })) {
@@ -74,8 +68,6 @@ bool hasUnreadableFields(const SchemaDecoder& schemas, const Record& record, Rec
     return formatOfValue(payload) == ValueFormat::Json ||
            schemas.appendJson(json, record, part).state != Decoding::State::Plain;
 }
-
-} // namespace
 
 bool FieldTest::namesPart(std::string_view name)
 {

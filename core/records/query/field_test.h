@@ -7,6 +7,11 @@
 
 namespace core {
 
+/// "items", "0" and "sku" for items[0].sku.
+std::vector<std::string> stepsOfPath(std::string_view name);
+/// Whether `payload`, the key or value, cannot be decoded. Plain text or a binary number has no fields to miss.
+bool hasUnreadableFields(const SchemaDecoder& schemas, const Record& record, RecordPart part, Bytes payload);
+
 class FieldTest {
 public:
     /// Ordered so that the best result of several parts is the largest.

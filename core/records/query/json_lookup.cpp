@@ -172,22 +172,90 @@ std::optional<std::string_view> leadingJsonScalar(std::string_view json)
     return std::string_view(json.begin(), std::ranges::find_if(json, endsScalar));
 }
 
+/// Calls `holds` with the position of each member of this name, and with its content unless that is an object or an
+/// array, until it returns true.
+template <class Test>
+bool anyMemberNamed(std::string_view json, std::string_view quotedName, const Test& holds)
+{
+    std::string_view left = json;
+    for (std::size_t pos = 0; (pos = findLikely(left, quotedName)) != std::string_view::npos;) {
+        const bool isThatName = left.substr(pos).starts_with(quotedName);
+        const std::string_view rest = isThatName ? withoutLeadingJsonSpace(left.substr(pos + quotedName.size())) : "";
+        if (rest.starts_with(':') &&
+            holds(json.size() - left.size() + pos, leadingJsonScalar(withoutLeadingJsonSpace(rest.substr(1))))) {
+            return true;
+        }
+        left.remove_prefix(pos + 1);
+    }
+    return false;
+}
+
+/// Whether `start` ends with this name as that of a member, which has no blank before its colon.
+bool endsWithMemberName(std::string_view start, std::string_view name)
+{
+    while (!start.empty() && isJsonSpace(start.back())) {
+        start.remove_suffix(1);
+    }
+    const std::size_t size = name.size() + std::string_view(R"("":)").size();
+    return start.size() >= size && start[start.size() - size] == '"' && start.ends_with("\":") &&
+           start.substr(start.size() - size + 1, name.size()) == name;
+}
+
+/// Whether exactly the objects with these names, from the root, are open at the end of `start`.
+bool endsInObjects(std::string_view start, std::span<const std::string> names)
+{
+    // This search ignores the bit in which a brace and a square bracket differ.
+    const auto next = [start](std::string_view brace, std::size_t from) {
+        const std::size_t found = findLikely(start.substr(from), brace);
+        return found != std::string_view::npos ? from + found : start.size();
+    };
+
+    std::size_t depth = 0;
+    std::size_t rightDepth = 0; // down to which the open objects are the wanted ones
+    std::ptrdiff_t quotes = 0;
+    std::size_t opening = next("{", 0);
+    std::size_t closing = next("}", 0);
+    for (std::size_t passed = 0, at = 0; (at = std::min(opening, closing)) < start.size(); passed = at) {
+        quotes += std::ranges::count(start.substr(passed, at - passed), '"');
+        const bool isInString = quotes % 2 != 0;
+        if (at == closing) {
+            closing = next("}", at + 1);
+            depth -= !isInString && depth > 0 ? 1 : 0;
+            rightDepth = std::min(rightDepth, depth);
+            continue;
+        }
+        opening = next("{", at + 1);
+        if (!isInString) {
+            const bool isWanted =
+                depth == 0 || (depth <= names.size() && endsWithMemberName(start.substr(0, at), names[depth - 1]));
+            rightDepth += start[at] == '{' && rightDepth == depth && isWanted ? 1 : 0;
+            ++depth;
+        }
+    }
+    return depth == names.size() + 1 && rightDepth == depth;
+}
+
 } // namespace
 
 bool mayHaveAcceptedMember(std::string_view json, std::string_view quotedName, const FieldCondition& condition)
 {
-    for (std::size_t pos = 0; (pos = findLikely(json, quotedName)) != std::string_view::npos;) {
-        const bool isThatName = json.substr(pos).starts_with(quotedName);
-        const std::string_view rest = isThatName ? withoutLeadingJsonSpace(json.substr(pos + quotedName.size())) : "";
-        if (rest.starts_with(':')) {
-            const std::optional<std::string_view> content = leadingJsonScalar(withoutLeadingJsonSpace(rest.substr(1)));
-            if (!content || condition.accepts(*content)) {
-                return true;
-            }
+    return anyMemberNamed(json, quotedName, [&](std::size_t, const std::optional<std::string_view>& content) {
+        return !content || condition.accepts(*content);
+    });
+}
+
+bool findScalarsInJson(std::string_view json, std::span<const std::string> path, std::string_view quotedName,
+                       PathStart start, std::vector<std::string_view>& found)
+{
+    const bool takesAnyPlace = start == PathStart::AnyDepth && path.size() == 1;
+    const auto isInDoubt = [&](std::size_t pos, const std::optional<std::string_view>& content) {
+        if (!content || !(takesAnyPlace || endsInObjects(json.substr(0, pos), path.first(path.size() - 1)))) {
+            return true;
         }
-        json.remove_prefix(pos + 1);
-    }
-    return false;
+        found.emplace_back(content->data(), content->size());
+        return false;
+    };
+    return !anyMemberNamed(json, quotedName, isInDoubt);
 }
 
 std::optional<bool> lookUpInJson(std::string_view json, std::span<const std::string> path, PathStart start,

@@ -1,5 +1,4 @@
-// The list is cut into pieces: a piece for each partition, or within a single partition at segments and inside large
-// ones. Threads count the pieces, and the results are added in the order of the list.
+// Threads count the pieces of the list, and the results are added in its order.
 
 #include "core/records/query/match_count.h"
 
@@ -11,49 +10,6 @@
 namespace core {
 
 namespace {
-
-constexpr std::uint64_t kPiecesPerPartition = 128;
-// If the index is corrupt, finding the batch at a cut means walking the segment up to there.
-constexpr std::uint64_t kMostPiecesPerSegment = 8;
-
-/// Where the pieces of a partition begin, except the first. A position may lie inside a batch.
-std::vector<ListPlace> cutsInPartition(const PartitionDir& partition, std::uint64_t leastPieceBytes)
-{
-    const std::uint64_t pieceBytes = std::max(leastPieceBytes, partition.logBytes() / kPiecesPerPartition);
-    std::vector<ListPlace> cuts;
-    std::uint64_t bytesSinceCut = 0;
-    for (const Segment& segment : partition.segments) {
-        if (bytesSinceCut >= pieceBytes) {
-            cuts.push_back({.segment = segment.base});
-            bytesSinceCut = 0;
-        }
-        bytesSinceCut += segment.log.size;
-
-        const bool isIndexed = segment.index && segment.index->size > 0;
-        const std::uint64_t pieces = isIndexed ? std::min(segment.log.size / pieceBytes, kMostPiecesPerSegment) : 1;
-        for (std::uint64_t piece = 1; piece < pieces; ++piece) {
-            cuts.push_back({.segment = segment.base, .pos = segment.log.size / pieces * piece});
-        }
-    }
-    return cuts;
-}
-
-/// The start of each piece, and then the end of the list.
-std::vector<ListPlace> boundsOfPieces(const RecordList& list, std::uint64_t leastPieceBytes, const RunContext& context)
-{
-    std::vector<ListPlace> bounds;
-    for (std::size_t number = 0; number < list.names().size(); ++number) {
-        bounds.push_back({.partition = number});
-    }
-    if (list.names().size() == 1) {
-        if (const Result<RecordList::Shared> opened = list.open(0, context)) {
-            const std::vector<ListPlace> cuts = cutsInPartition(opened.value()->dir, leastPieceBytes);
-            bounds.insert(bounds.end(), cuts.begin(), cuts.end());
-        }
-    }
-    bounds.push_back(list.end());
-    return bounds;
-}
 
 std::size_t positionsIn(const MatchCount& count)
 {
@@ -99,9 +55,7 @@ MatchCount countPiece(const RecordList& list, const ListQuery& query, const List
             count.uncommitted.add(entry.batch.header, entry.batch.transaction);
         }
         if (options.withTimes && entry.record != nullptr) {
-            count.times.add({.partition = entry.place.partition,
-                             .time = entry.record->timestamp.value,
-                             .offset = entry.record->offset.value});
+            count.times.add(timeCellOf(entry));
         }
         if (options.withPlaces && entry.record != nullptr) {
             const RecordPlace place = placeOf(*entry.segment, entry.log, entry.batch.header, *entry.record);
@@ -115,10 +69,9 @@ MatchCount countPiece(const RecordList& list, const ListQuery& query, const List
         return true;
     };
 
-    // Aligning opens the partition, which is needless at the start of a segment.
-    const auto atBatch = [&](const ListPlace& place) { return place.pos == 0 ? place : list.aligned(place, context); };
-    count.unread = atBatch(to);
-    if (const Result<ListEdge> edge = list.read(query, atBatch(from), count.unread, context, add)) {
+    const ListPlace start = startOfPiece(list, from, context);
+    count.unread = startOfPiece(list, to, context);
+    if (const Result<ListEdge> edge = list.read(query, start, count.unread, context, add)) {
         count.unsearched = edge.value().unsearched;
     }
     if (options.withPlaces && to != list.end()) {
@@ -153,6 +106,20 @@ void addPiece(MatchCount& total, const MatchCount& piece)
 }
 
 } // namespace
+
+TimeCell timeCellOf(const ListEntry& entry)
+{
+    // The first record takes what the division leaves, and all of a compressed message that hides its count.
+    const BatchHeader& batch = entry.batch.header;
+    const auto size = static_cast<std::uint32_t>(batch.size);
+    const std::uint32_t share = batch.count > 0 ? size / static_cast<std::uint32_t>(batch.count) : 0;
+    const std::uint32_t rest = entry.place.index == 0 ? size - share * static_cast<std::uint32_t>(batch.count) : 0;
+    return {.partition = entry.place.partition,
+            .first = entry.record->timestamp.value,
+            .last = entry.record->timestamp.value,
+            .offset = entry.record->offset.value,
+            .bytes = share + rest};
+}
 
 Text UncommittedRecords::note() const
 {

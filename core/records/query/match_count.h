@@ -6,8 +6,8 @@
 #include <map>
 #include <vector>
 
-#include "core/records/query/match_times.h"
-#include "core/records/query/record_list.h"
+#include "core/records/query/list_pieces.h"
+#include "core/records/query/time_cells.h"
 
 namespace core {
 
@@ -61,17 +61,20 @@ struct MatchCount {
     std::map<std::int64_t, std::vector<std::uint64_t>> positions = {};
     /// Only a search of bytes has matches in other files. They count among the first ones.
     std::map<std::string, std::vector<std::uint64_t>> positionsOutsideLogs = {};
-    MatchTimes times = {};
+    TimeCells times = {};
     ListPlace unread = {};                   // where a count that is under way goes on
     std::optional<Offset> unreadOffset = {}; // the first one there; only with CountOptions::withPlaces
 };
+
+/// The time, the offset and the share of its batch's stored bytes of the record of this entry.
+TimeCell timeCellOf(const ListEntry& entry);
 
 struct CountOptions {
     bool withPlaces = false; // fills in `spread` and `positions`, which only make sense for one partition
     bool withTimes = false;  // fills in `times`
     /// Called with the count so far after each piece of the list, from one thread at a time.
     std::function<void(const MatchCount&)> advanced = {};
-    std::uint64_t leastPieceBytes = std::uint64_t{4} << 20;
+    std::uint64_t leastPieceBytes = kLeastPieceBytes;
 };
 
 /// The only error is Cancelled.

@@ -28,16 +28,16 @@ std::optional<TimeSpan> timesOfSegment(const PartitionDir& partition, const Segm
     const SegmentGlance glance = glanceSegment(partition, segment);
     std::optional<TimeSpan> times;
     includeTime(times, glance.firstTimestamp);
-    includeTime(times, glance.lastTimestamp);
 
     // In any other batch, the base timestamp is not that of its first record.
     const std::optional<BatchHeader>& batch = glance.firstBatch;
     if (batch && batch->timestampType() == TimestampType::CreateTime && !batch->hasDeleteHorizon()) {
         includeTime(times, batch->baseTimestamp);
     }
-    if (segment.isActive() && segment.log.size > 0) {
-        includeTime(times, timeOfLastRecord(partition, context));
-    }
+
+    const bool isWritten = segment.isActive() && segment.log.size > 0;
+    const std::optional<TimestampMs> ofLastRecord = isWritten ? timeOfLastRecord(partition, context) : std::nullopt;
+    includeTime(times, ofLastRecord ? ofLastRecord : glance.lastTimestamp);
     return times;
 }
 
@@ -83,6 +83,10 @@ std::vector<TimedSegment> segmentsInTime(const PartitionDir& partition, const Ru
         const bool lacksTimeIndex = !segment.timeIndex || segment.timeIndex->size == 0;
         if (lacksTimeIndex && i + 1 < times.size()) {
             own.last = std::max(own.last, times[i + 1].value_or(own).first);
+        }
+        // One record that is dated ahead stays the last entry of the time index.
+        if (i + 1 < times.size() && times[i + 1] && times[i + 1]->first > own.first) {
+            own.last = std::min(own.last, times[i + 1]->first);
         }
         placed.push_back(
             {.base = segment.base.value, .bytes = segment.log.size, .times = own, .active = segment.isActive()});

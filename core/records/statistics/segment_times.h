@@ -11,6 +11,7 @@ struct TimeSpan {
     std::int64_t last = 0;  // inclusive
 
     void include(const TimeSpan& other);
+    friend bool operator==(const TimeSpan&, const TimeSpan&) = default;
 };
 
 /// Ignores a time that no calendar shows. Corrupt bytes can give any number, and one of those would leave no room for

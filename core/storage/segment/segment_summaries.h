@@ -6,6 +6,7 @@
 //   RecoverySummary   the indexes and leader epochs that log recovery derives (broker/startup/recovery_summary.h)
 //   ExpectedIndexes   how dense a rebuild would make the indexes (broker/startup/expected_indexes.h)
 //   SegmentProducers  who wrote how much (records/statistics/producer_table.h)
+//   WalkedTimes       when it was written (records/traffic/walked_times.h)
 //   SegmentFindings   the result of the checks that need every batch (diagnosis/check_support/segment_findings.h)
 //
 // Parts are found by FileContent::source(), and not by a path. So they follow a file through the overlays of simulated
@@ -32,8 +33,8 @@ struct SummaryLimits {
     std::uint64_t logBytesPerSummary = 1024;
     /// A command that shows no index density saves the time and the memory for it.
     bool withExpectedIndexes = true;
-    /// Only the window lists the producers after a check.
-    bool withProducers = true;
+    /// Only the window lists the producers and draws the traffic after a check.
+    bool withPartsForWindow = true;
 };
 
 /// Thread-safe.
@@ -47,7 +48,7 @@ public:
     /// Whether a summary of this log is worth making.
     bool wants(const FileContent& log) const;
     bool wantsExpectedIndexes() const { return limits_.withExpectedIndexes; }
-    bool wantsProducers() const { return limits_.withProducers; }
+    bool wantsPartsForWindow() const { return limits_.withPartsForWindow; }
     /// False if no log of this size has a summary, which spares opening it.
     bool mayHave(std::uint64_t logBytes) const;
 

@@ -35,7 +35,7 @@
 #include "ui/overview/treemap.h"
 #include "ui/records/record_table.h"
 #include "ui/timeline/timeline_canvas.h"
-#include "ui/timeline/topic_canvas.h"
+#include "ui/timeline/traffic_graph.h"
 #include "ui/window/main_window.h"
 #include "ui/window/program.h"
 
@@ -110,6 +110,8 @@ public:
         }
         if (wants("topic")) {
             wholeTopic();
+            graphOfUnreadLogs();
+            exactGraph();
         }
         if (wants("absent")) {
             absentRanges();
@@ -383,8 +385,8 @@ private:
             window_->showPage(u"log"_s);
             settle();
         });
-        auto& canvas = child<ui::TopicCanvas>();
-        const ui::TopicLog& log = canvas.log();
+        auto& graph = child<ui::TrafficGraph>();
+        const ui::TopicLog log = graph.log();
         expect(log.segments == sized(200) * 100, "the topic's timeline lacks segments");
         fmt::print("{:<44} {:7.1f} ms\n",
                    fmt::format("{} partitions, {} segments in lanes", log.partitions.size(), log.segments),
@@ -402,15 +404,70 @@ private:
         }
         printTimes("  jump to a time", 300, jumps);
 
-        const auto zoom = [&canvas](int frame) { frame % 5 == 4 ? canvas.fit() : canvas.zoomIn(); };
-        timeFrames("  frame, zooming the topic", *window_->workspace()->timeline(), zoom);
+        timeGraphFrames("  frame, zooming the graph");
         window_->workspace()->pages().filterLog(u"key = a"_s);
         settle();
-        timeFrames("  frame, with a match in each segment", *window_->workspace()->timeline(), zoom);
-        timeFrames("  frame, with a lane opened", *window_->workspace()->timeline(), [&](int frame) {
-            zoom(frame);
-            canvas.showPartitions({.count = std::min<std::size_t>(log.partitions.size(), 9)});
-        });
+        timeGraphFrames("  frame, with a match in each segment");
+        window_->closePath();
+        settle();
+        std::filesystem::remove_all(logDir);
+    }
+
+    void timeGraphFrames(const std::string& name)
+    {
+        auto& graph = child<ui::TrafficGraph>();
+        timeFrames(name, *window_->workspace()->timeline(),
+                   [&graph](int frame) { frame % 10 == 9 ? graph.fit() : graph.zoomIn(); });
+    }
+
+    /// The check runs meanwhile, and is stopped once the graph shows.
+    void graphOfUnreadLogs()
+    {
+        const std::string logDir = root_ + "/unread";
+        const std::uint64_t partitions = sized(100);
+        const std::uint64_t bytesEach = sized(std::uint64_t{1} << 30);
+        for (std::uint64_t number = 0; number < partitions; ++number) {
+            writeFullSegments(fmt::format("{}/orders-{}", logDir, number), 1, bytesEach);
+        }
+        markCleanShutdown(logDir);
+
+        std::vector<double> times;
+        for (int i = 0; i < options_.repeats; ++i) {
+            window_->closePath();
+            settle();
+            open(logDir);
+            times.push_back(secondsOf([this] {
+                window_->showPage(u"log"_s);
+                waitUntil([this] { return child<ui::TrafficGraph>().scene().content->hasTimes(); });
+                paint();
+            }));
+            waitUntil([this] { return document().hasSettings(); });
+            document().stopAll();
+            settle();
+        }
+        printTimes(fmt::format("graph of {} unread logs of {} MiB", partitions, bytesEach >> 20U), 300, times);
+        timeGraphFrames("  frame, zooming the estimate");
+        window_->closePath();
+        settle();
+        std::filesystem::remove_all(logDir);
+    }
+
+    void exactGraph()
+    {
+        const std::string logDir = root_ + "/traffic";
+        const std::uint64_t bytes = sized(std::uint64_t{1} << 30);
+        writeTopic(logDir, /*wholeOrders=*/true, sized(100), bytes);
+        markCleanShutdown(logDir);
+        open(logDir);
+        window_->showPage(u"log"_s);
+        timeEventLoop(fmt::format("longest pause until {} MiB are exact", bytes >> 20U).c_str());
+        expect(child<ui::TrafficGraph>().scene().all.isExact, "the bars are estimated");
+        timeGraphFrames("  frame, zooming exact bars");
+
+        window_->workspace()->pages().filterLog(u"state: refunded"_s);
+        window_->workspace()->pages().countBy(core::RecordField{.part = core::RecordField::Part::Key});
+        timeEventLoop("  longest pause for matches and counts");
+        timeGraphFrames("  frame, with the matches");
         window_->closePath();
         settle();
         std::filesystem::remove_all(logDir);

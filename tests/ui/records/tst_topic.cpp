@@ -7,7 +7,7 @@
 
 #include "tests/ui/explorer.h"
 #include "ui/bytes/fields_panel.h"
-#include "ui/timeline/topic_canvas.h"
+#include "ui/timeline/traffic_graph.h"
 #include "ui/widgets/banner.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/link_button.h"
@@ -66,12 +66,12 @@ public:
         workspace().showPage(u"log"_s);
         idle();
     }
-    ui::TopicCanvas& canvas() { return *child<ui::TopicCanvas>(); }
+    ui::TrafficGraph& graph() { return *child<ui::TrafficGraph>(); }
     ui::LogView& view() { return *child<ui::LogView>(); }
     QPoint pointOf(std::size_t lane, std::int64_t time)
     {
-        const ui::TopicScene scene = canvas().scene();
-        return {qRound(scene.scale.pixelOf(time)), qRound(scene.lanes.boxOf(lane, 0, 1).center().y())};
+        const ui::TrafficScene scene = graph().scene();
+        return {qRound(scene.scale.pixelOf(time)), qRound(scene.laneBox(lane).center().y())};
     }
     QPushButton& latest() { return *child<QPushButton>(u"log.latest"_s); }
     /// "PARTITION:OFFSET"
@@ -153,23 +153,24 @@ private Q_SLOTS:
     void eachPartitionHasALane()
     {
         TopicPage page(6);
-        QVERIFY(page.canvas().isVisible());
-        QCOMPARE(page.canvas().scene().lanes.count(), 6U);
-        QCOMPARE(page.canvas().scene().lanes.pitch(), 20);
-        const ui::TopicLog& log = page.canvas().log();
+        QVERIFY(page.graph().isVisible());
+        QCOMPARE(page.graph().scene().content->lanes.size(), 6U);
+        QCOMPARE(page.graph().scene().layout.lanePitch, 17);
+        const ui::TopicLog& log = page.graph().log();
         QCOMPARE(log.segments, 18U);
         QCOMPARE(log.times.value().first, kMonday + 8 * kHourMs);
         QCOMPARE(log.times.value().last, kMonday + 2 * kDayMs + 20 * kHourMs);
 
-        page.click(&page.canvas(), page.pointOf(4, kMonday + kDayMs + 12 * kHourMs));
+        page.click(page.graph().viewport(), page.pointOf(4, kMonday + kDayMs + 12 * kHourMs));
         QCOMPARE(page.workspace().selection().current().dir, u"orders-4"_s);
         QCOMPARE(page.offset(), 4); // that day's record of 14:32
         QCOMPARE(page.records()->currentIndex().siblingAtColumn(Records::Partition).data().toString(), u"4"_s);
 
-        QTest::mouseDClick(&page.canvas(), Qt::LeftButton, {}, page.pointOf(4, kMonday + kDayMs + 12 * kHourMs));
+        QTest::mouseDClick(page.graph().viewport(), Qt::LeftButton, {},
+                           page.pointOf(4, kMonday + kDayMs + 12 * kHourMs));
         page.idle();
         QCOMPARE(page.document().place(), u"orders-4"_s);
-        QVERIFY(!page.canvas().isVisible());
+        QVERIFY(!page.graph().isVisible());
 
         page.showTopic({});
         QVERIFY(!page.workspace().timeline()->isVisible());
@@ -185,10 +186,10 @@ private Q_SLOTS:
         }
         QVERIFY2(page.footer().startsWith(u"Rows 1 to 8 of 8. Older than the row above"), qPrintable(page.footer()));
 
-        page.click(&page.canvas(), {page.pointOf(0, kMonday + 35'000).x(), 5}); // on the ruler
+        page.click(page.graph().viewport(), {page.pointOf(0, kMonday + 35'000).x(), 5}); // on the ruler
         QCOMPARE(page.currentRow(), u"1:1"_s);
-        QCOMPARE(page.canvas().scene().chosen.value().time, kMonday + 40'000);
-        page.click(&page.canvas(), page.pointOf(0, kMonday + 35'000));
+        QCOMPARE(page.graph().scene().chosen.value().time, kMonday + 40'000);
+        page.click(page.graph().viewport(), page.pointOf(0, kMonday + 35'000));
         QCOMPARE(page.currentRow(), u"0:2"_s);
         page.press(Qt::Key_Left, Qt::AltModifier);
         QCOMPARE(page.currentRow(), u"1:1"_s);
@@ -344,15 +345,15 @@ private Q_SLOTS:
         const auto fields = [&page] { return page.child<ui::ElidedLabel>(u"fields.subtitle"_s)->text(); };
 
         page.press(Qt::Key_L, Qt::ControlModifier | Qt::ShiftModifier);
-        page.canvas().zoomIn();
+        page.graph().zoomIn();
         append(1, 9, 1, 1);
         append(0, 9, 2, 1);
         QTRY_VERIFY(partitions().endsWith(u"0 1 2 1 0") && page.view().model().rowCount() == 29);
         QTRY_VERIFY(fields().startsWith(u"partition 0 · record 9 "));
         append(0, 10, 3, 1); // to the file that Fields has open
         QTRY_VERIFY(fields().startsWith(u"partition 0 · record 10 "));
-        QTRY_COMPARE(page.canvas().log().times.value().last, kMonday + 3 * kDayMs + 3 * kHourMs);
-        QVERIFY(page.canvas().isZoomed() && page.records()->showsEnd());
+        QTRY_COMPARE(page.graph().log().times.value().last, kMonday + 3 * kDayMs + 3 * kHourMs);
+        QVERIFY(page.graph().isZoomed() && page.records()->showsEnd());
 
         page.records()->setFocus();
         page.press(Qt::Key_Up);
@@ -383,7 +384,7 @@ private Q_SLOTS:
         QCOMPARE(page.view().filterBar()->width(), page.workspace().width());
         QCOMPARE(page.child<QWidget>(u"log.follow"_s)->parentWidget(), page.view().filterBar());
 
-        page.click(&page.canvas(), page.pointOf(2, kMonday + kDayMs + 12 * kHourMs));
+        page.click(page.graph().viewport(), page.pointOf(2, kMonday + kDayMs + 12 * kHourMs));
         QVERIFY(page.child<ui::FieldsPanel>()->bytesLink()->isVisible());
         page.click(page.child<ui::FieldsPanel>()->bytesLink());
         QCOMPARE(page.document().place(), u"orders-2"_s);
@@ -394,61 +395,40 @@ private Q_SLOTS:
         QVERIFY(!page.view().filterBar()->isVisible());
     }
 
-    void lanesThinAndThenStandForSeveral_data()
+    void ofManyPartitionsTheBusiestAndTheFaultyHaveLanes()
     {
-        QTest::addColumn<int>("partitions");
-        QTest::addColumn<int>("lanes");
-        QTest::addColumn<int>("pitch");
-        QTest::newRow("24") << 24 << 24 << 5;
-        QTest::newRow("25") << 25 << 13 << 9;
-        QTest::newRow("200") << 200 << 23 << 5;
-    }
-    void lanesThinAndThenStandForSeveral()
-    {
-        QFETCH(int, partitions);
-        const ui::TopicLanes lanes({.count = static_cast<std::size_t>(partitions)}, 0, 120, 30);
-        QTEST(static_cast<int>(lanes.count()), "lanes");
-        QTEST(lanes.pitch(), "pitch");
-        QCOMPARE(static_cast<int>(lanes.partitionsOf(lanes.count() - 1).last()), partitions - 1);
-    }
-
-    void aLaneOfSeveralKeepsMatchesAndFaultsAndOpens()
-    {
-        TopicPage page(
-            30, [](test::FileMap& files) { files.at("orders-7/00000000000000000003.log").back() ^= std::byte{0x11}; });
+        TopicPage page(30, [](test::FileMap& files) {
+            files.at("orders-27/00000000000000000003.log").back() ^= std::byte{0x11};
+            addPartitions(files, {partitionOf(30, std::vector<test::BuiltRecord>(20, {"k", "v", 50'000}))});
+        });
         page.enter(Qt::Key_F, u"@time = 2025-03-03 14:32"_s); // these records have a `time` of their own
-        const ui::TopicScene scene = page.canvas().scene();
-        QCOMPARE(scene.lanes.count(), 15U);
-        QCOMPARE(scene.matches.ofLane.at(3).size(), 1U);
-        QCOMPARE(scene.matches.ofLane.at(3).front().matches, 2);
-        QCOMPARE(scene.matches.ofAllLanes.front().matches, 30);
+        const ui::TrafficScene scene = page.graph().scene();
+        const std::vector<std::size_t>& lanes = scene.content->lanes;
+        QCOMPARE(lanes.size(), 24U);
+        QCOMPARE(std::vector(lanes.begin() + 21, lanes.end()), (std::vector<std::size_t>{21, 27, 30}));
+        QCOMPARE(std::ranges::max(scene.matches.bars.ofAll), 30.0); // also those without a lane
+
         const auto inSegment =
-            std::ranges::find_if(scene.faults, [](const auto& each) { return each.time.has_value(); });
-        QVERIFY(inSegment != scene.faults.end());
+            std::ranges::find_if(scene.content->faults, [](const auto& each) { return each.time.has_value(); });
+        QVERIFY(inSegment != scene.content->faults.end());
         const ui::TopicFault fault = *inSegment;
-        QCOMPARE(fault.partition, 7U);
+        QCOMPARE(fault.partition, 27U);
         QVERIFY(fault.time >= kMonday + kDayMs && fault.time < kMonday + 2 * kDayMs);
 
-        const int height = page.canvas().height();
-        page.click(&page.canvas(), page.pointOf(3, kMonday + kAt1432));
-        QCOMPARE(page.workspace().selection().current().dir, u"orders-7"_s); // the earlier match of that lane
-        QTest::mouseDClick(&page.canvas(), Qt::LeftButton, {}, page.pointOf(3, kMonday + 12 * kHourMs));
-        QCOMPARE(page.canvas().shownPartitions(), (ui::PartitionRun{.first = 6, .count = 2}));
-        QCOMPARE(page.canvas().height(), height);
-        page.click(page.child<QWidget>(u"timeline.topic.all"_s));
-        QVERIFY(page.canvas().showsAllPartitions());
-
-        // The same by keys, and then to the fault.
-        page.records()->setFocus();
-        page.canvas().setFocus(Qt::TabFocusReason);
-        for (const Qt::Key key : {Qt::Key_Down, Qt::Key_Down, Qt::Key_Down, Qt::Key_Return}) {
-            page.press(key);
-        }
-        QCOMPARE(page.canvas().shownPartitions(), (ui::PartitionRun{.first = 6, .count = 2}));
-        page.click(&page.canvas(), page.pointOf(1, fault.time.value()));
-        QCOMPARE(page.document().place(), u"orders-7"_s);
+        page.click(page.graph().viewport(), page.pointOf(22, fault.time.value()));
+        QCOMPARE(page.document().place(), u"orders-27"_s);
         QCOMPARE(page.workspace().page(), u"health"_s);
         QCOMPARE(page.workspace().selection().current().file, u"00000000000000000003.log"_s);
+    }
+
+    void keysOpenThePartitionOfALane()
+    {
+        TopicPage page(3);
+        page.graph().setFocus(Qt::TabFocusReason);
+        for (const Qt::Key key : {Qt::Key_Down, Qt::Key_Down, Qt::Key_Return}) {
+            page.press(key);
+        }
+        QCOMPARE(page.document().place(), u"orders-1"_s);
     }
 
     void findsWhatATopicGotAtATime()
@@ -458,12 +438,12 @@ private Q_SLOTS:
         QCOMPARE(page.countText(), u"9 records"_s);
         QVERIFY(page.view().readingText().endsWith(u"on 3 days."));
         QCOMPARE(cells(page.records(), Records::Partition), u"2 1 0 2 1 0 2 1 0"_s);
-        QCOMPARE(page.canvas().scene().matches.ofAllLanes.size(), 3U);
+        QCOMPARE(std::ranges::count(page.graph().scene().matches.bars.ofAll, 3.0), 3);
         QCOMPARE(page.links(), QStringList({u"3 Mar"_s, u"4 Mar"_s, u"5 Mar"_s}));
 
         page.clickLink(1);
         QCOMPARE(cells(page.records(), Records::LogOffset), u"4 4 4"_s);
-        page.click(&page.canvas(), page.pointOf(0, kMonday + kDayMs + kAt1432));
+        page.click(page.graph().viewport(), page.pointOf(0, kMonday + kDayMs + kAt1432));
         QCOMPARE(page.records()->currentIndex().row(), 2);
 
         page.view().filterField()->clear();
@@ -595,22 +575,7 @@ private Q_SLOTS:
         page.press(Qt::Key_M, Qt::ControlModifier);
         QVERIFY(!page.workspace().timeline()->isVisible() && page.records()->isVisible());
         page.press(Qt::Key_M, Qt::ControlModifier);
-        QVERIFY(page.canvas().isVisible());
-    }
-
-    void manyMatchesShareCellsAndNoneIsLost()
-    {
-        constexpr std::int64_t kMatches = 200'000;
-        core::MatchTimes times;
-        for (std::int64_t match = 0; match < kMatches; ++match) { // out of order, as producers may set them
-            times.add({.partition = static_cast<std::size_t>(match % 7), .time = kMonday + match * 7919 % kMatches});
-        }
-        QVERIFY(times.cells().size() <= core::MatchTimes::kMostCells);
-        std::int64_t sum = 0;
-        for (const core::MatchTimes::Cell& cell : times.cells()) {
-            sum += cell.matches;
-        }
-        QCOMPARE(sum, kMatches);
+        QVERIFY(page.graph().isVisible());
     }
 
     void aSegmentsNameHasNoSeparators()

@@ -92,7 +92,7 @@ private Q_SLOTS:
     void findsSegments();
     void hostileNumbersStayInside();
     void bytesAxis();
-    void timeAxisCutsGaps();
+    void timeAxisIsLinear();
     void timeAxisNeverFalls();
     void axesGoThereAndBack_data();
     void axesGoThereAndBack();
@@ -178,20 +178,21 @@ void TestTimelineLayout::bytesAxis()
     QCOMPARE(axis.offsetAt(4500), 400);
 }
 
-void TestTimelineLayout::timeAxisCutsGaps()
+void TestTimelineLayout::timeAxisIsLinear()
 {
     TimelineData read = data();
-    QVERIFY(TimelineAxis(read, TimelineAxisKind::Time).cuts().empty());
     read.segments[2].firstTime = *read.segments[2].firstTime + 30 * kDay;
     read.segments[2].lastTime = *read.segments[2].lastTime + 30 * kDay;
     const TimelineAxis axis(read, TimelineAxisKind::Time);
-    QCOMPARE(axis.cuts().size(), 1U);
-    // Lengths are half an hour four times and 30 days: the cut one is shown as an hour.
-    QCOMPARE(axis.range().span(), static_cast<std::uint64_t>(5 * kHour / 2 + kHour / 2));
-    QCOMPARE(axis.cuts().front(), (ValueRange{3 * kHour / 2, 5 * kHour / 2}));
-    QCOMPARE(axis.valueAt(axis.range().to), *read.segments[2].lastTime);
-    QCOMPARE(axis.valueAt(axis.range().from), kDay);
-    QCOMPARE(axis.valueAt(5 * kHour / 2), *read.segments[2].firstTime);
+    for (std::size_t row = 0; row < 3; ++row) {
+        QCOMPARE(axis.segmentRange(row), (ValueRange{*read.segments[row].firstTime, *read.segments[row].lastTime}));
+    }
+
+    const std::vector<ui::RulerTick> ticks = rulerTicks(axis, TimelineScale(axis.range(), 0, 1000), 90);
+    QVERIFY(ticks.size() > 3);
+    for (std::size_t tick = 2; tick < ticks.size(); ++tick) {
+        QCOMPARE(ticks[tick].value - ticks[tick - 1].value, ticks[1].value - ticks[0].value);
+    }
 }
 
 void TestTimelineLayout::timeAxisNeverFalls()
@@ -205,7 +206,7 @@ void TestTimelineLayout::timeAxisNeverFalls()
         QVERIFY(axis.placeOf(offset) >= before);
         before = axis.placeOf(offset);
     }
-    QCOMPARE(axis.segmentRange(1).span(), axis.segmentRange(0).span());
+    QCOMPARE(axis.segmentRange(1).span(), 0U);
 }
 
 void TestTimelineLayout::axesGoThereAndBack_data()

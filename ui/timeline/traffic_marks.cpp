@@ -1,19 +1,14 @@
-#include "ui/timeline/topic_lanes.h"
+#include "ui/timeline/traffic_marks.h"
 
 #include <algorithm>
 #include <map>
 
-#include "core/records/statistics/segment_times.h"
+#include "core/diagnosis/offsets/account.h"
 #include "ui/document/scope.h"
 
 namespace ui {
 
 namespace {
-
-std::size_t dividedRoundingUp(std::size_t whole, std::size_t divisor)
-{
-    return (whole + divisor - 1) / divisor;
-}
 
 /// Assumes that the segment was written at an even rate. A place in another file than the log counts as its middle.
 std::int64_t estimatedTimeOf(const core::Finding& finding, std::size_t place, const core::TimedSegment& segment)
@@ -43,48 +38,18 @@ std::optional<std::int64_t> timeOfFault(const core::Finding& finding, std::size_
     return segment.base == finding.segment->value ? estimatedTimeOf(finding, place, segment) : segment.times.last;
 }
 
-void addToMarks(std::vector<MatchMark>& marks, const core::MatchTimes::Cell& cell, double pixel, double gap)
+bool lacksRecordsAt(const core::Account& account, core::Offset offset)
 {
-    if (marks.empty() || pixel - marks.back().right >= gap) {
-        marks.push_back({.left = pixel, .earliest = cell});
+    using State = core::OffsetState;
+    const core::AccountRange* const range = account.at(offset);
+    if (range == nullptr || range->unless == core::AccountRange::Unless::Compacted) {
+        return false;
     }
-    marks.back().right = pixel;
-    marks.back().matches += cell.matches;
+    const State state = range->state == State::Readable && range->holes > 0 ? range->holeState : range->state;
+    return state == State::Missing || state == State::GivenUp || state == State::NotSent;
 }
 
 } // namespace
-
-TopicLanes::TopicLanes(PartitionRun shown, int top, int room, int highest)
-    : shown_(shown)
-    , partitionsInLane_(std::max<std::size_t>(1, dividedRoundingUp(shown.count, kMostLanes)))
-    , count_(dividedRoundingUp(shown.count, partitionsInLane_))
-    , top_(top)
-    , pitch_(std::max(1, std::min(room / std::max(1, static_cast<int>(count_)), highest)))
-{
-}
-
-QRectF TopicLanes::boxOf(std::size_t lane, double left, double right) const
-{
-    constexpr int kRoomyPitch = 10;
-    const int gap = pitch_ >= kRoomyPitch ? 2 : 1;
-    return {left, static_cast<double>(topOf(lane)), right - left, static_cast<double>(pitch_ - gap)};
-}
-
-PartitionRun TopicLanes::partitionsOf(std::size_t lane) const
-{
-    const std::size_t before = lane * partitionsInLane_;
-    return {.first = shown_.first + before, .count = std::min(partitionsInLane_, shown_.count - before)};
-}
-
-std::optional<std::size_t> TopicLanes::laneOf(std::size_t partition) const
-{
-    return shown_.contains(partition) ? std::optional((partition - shown_.first) / partitionsInLane_) : std::nullopt;
-}
-
-std::optional<std::size_t> TopicLanes::laneAt(double y) const
-{
-    return y >= top_ && y < bottom() ? std::optional(static_cast<std::size_t>((y - top_) / pitch_)) : std::nullopt;
-}
 
 std::vector<TopicFault> faultsOfTopic(const TopicLog& log, const core::Assessment& assessment, const CaseMap& map,
                                       const Scope& scope)
@@ -115,20 +80,54 @@ std::vector<TopicFault> faultsOfTopic(const TopicLog& log, const core::Assessmen
     return faults;
 }
 
-TopicMatchMarks matchMarksOf(std::span<const core::MatchTimes::Cell> cells, const TopicLanes& lanes,
-                             const TimelineScale& scale, double gap)
+std::vector<ShownHole> shownHolesOf(std::span<const core::TrafficHole> holes, const TopicLog& log,
+                                    const core::Assessment* assessment)
 {
-    using Cell = core::MatchTimes::Cell;
-    TopicMatchMarks marks;
-    marks.ofLane.resize(lanes.count());
-
-    const auto end = std::ranges::upper_bound(cells, scale.range().to, {}, &Cell::time);
-    for (auto cell = std::ranges::lower_bound(cells, scale.range().from, {}, &Cell::time); cell < end; ++cell) {
-        if (const std::optional<std::size_t> lane = lanes.laneOf(cell->partition)) {
-            const double pixel = scale.pixelOf(cell->time);
-            addToMarks(marks.ofLane[*lane], *cell, pixel, gap);
-            addToMarks(marks.ofAllLanes, *cell, pixel, gap);
+    std::map<std::string_view, const core::Account*> accounts;
+    if (assessment != nullptr) {
+        for (const core::ReplicaAccount& replica : assessment->accounts) {
+            accounts[replica.name] = &replica.account;
         }
+    }
+
+    std::vector<ShownHole> shown;
+    for (const core::TrafficHole& hole : holes) {
+        const auto account = accounts.find(log.partitions[hole.partition].dir);
+        ShownHole::Kind kind = hole.isCorrupt ? ShownHole::Kind::Corrupt : ShownHole::Kind::Removed;
+        if (!hole.isCorrupt && account != accounts.end() && lacksRecordsAt(*account->second, hole.from)) {
+            kind = ShownHole::Kind::Missing;
+        }
+        shown.push_back({.kind = kind, .partition = hole.partition, .times = hole.times});
+    }
+    return shown;
+}
+
+std::vector<core::TrafficEvent> eventsBesidePauses(std::vector<core::TrafficEvent> events,
+                                                   std::span<const core::TimeSpan> pauses)
+{
+    for (core::TrafficEvent& event : events) {
+        for (const core::TimeSpan& pause : pauses) {
+            if (event.latestTime && event.time < pause.first && pause.first < event.latestTime &&
+                event.latestTime <= pause.last) {
+                event.time = pause.first;
+            }
+        }
+    }
+    std::ranges::stable_sort(events, {}, &core::TrafficEvent::time);
+    return events;
+}
+
+std::vector<EventMark> eventMarksOf(std::span<const core::TrafficEvent> events, const TimelineScale& scale, double gap)
+{
+    using Event = core::TrafficEvent;
+    std::vector<EventMark> marks;
+    const auto end = std::ranges::upper_bound(events, scale.range().to, {}, &Event::time);
+    for (auto first = std::ranges::lower_bound(events, scale.range().from, {}, &Event::time); first < end;) {
+        const auto pixelOf = [&scale](const Event& event) { return scale.pixelOf(event.time); };
+        const auto next = std::ranges::lower_bound(first + 1, end, pixelOf(*first) + gap, {}, pixelOf);
+        const Event& main = *std::ranges::min_element(first, next, {}, &Event::kind);
+        marks.push_back({.pixel = pixelOf(main), .events = {first, next}, .main = &main});
+        first = next;
     }
     return marks;
 }

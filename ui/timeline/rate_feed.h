@@ -12,10 +12,10 @@ namespace ui {
 class Document;
 class TimelineCanvas;
 
-class TrafficFeed : public QObject {
+class RateFeed : public QObject {
     Q_OBJECT
 public:
-    TrafficFeed(Document& document, TimelineCanvas& canvas);
+    RateFeed(Document& document, TimelineCanvas& canvas);
 
     /// The canvas has got other files.
     void restart();

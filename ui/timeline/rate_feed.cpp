@@ -1,4 +1,4 @@
-#include "ui/timeline/traffic_feed.h"
+#include "ui/timeline/rate_feed.h"
 
 #include <algorithm>
 
@@ -36,7 +36,7 @@ std::size_t trafficPointsAmong(std::size_t segmentsShown)
 
 } // namespace
 
-TrafficFeed::TrafficFeed(Document& document, TimelineCanvas& canvas)
+RateFeed::RateFeed(Document& document, TimelineCanvas& canvas)
     : QObject(&canvas)
     , document_(document)
     , canvas_(canvas)
@@ -50,14 +50,14 @@ TrafficFeed::TrafficFeed(Document& document, TimelineCanvas& canvas)
     connect(&document, &Document::stageChanged, &soon_, qOverload<>(&QTimer::start));
 }
 
-void TrafficFeed::restart()
+void RateFeed::restart()
 {
     asked_.clear();
     isReading_ = false;
     soon_.start();
 }
 
-std::vector<core::TrafficRequest> TrafficFeed::newRequests()
+std::vector<core::TrafficRequest> RateFeed::newRequests()
 {
     const TimelineData& data = canvas_.data();
     const core::Coverage coverage = document_.coverage();
@@ -86,7 +86,7 @@ std::vector<core::TrafficRequest> TrafficFeed::newRequests()
     return requests;
 }
 
-void TrafficFeed::read()
+void RateFeed::read()
 {
     using Traffic = std::vector<core::SegmentTraffic>;
     if (isReading_ || document_.partition() == nullptr) {
