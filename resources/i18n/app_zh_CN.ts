@@ -33550,10 +33550,6 @@
         <translation>消费者组 %1 回退了 %2</translation>
     </message>
     <message>
-        <source>Group %1 went ahead by %2</source>
-        <translation>消费者组 %1 前跳了 %2</translation>
-    </message>
-    <message>
         <source>SHARE</source>
         <translation>占比</translation>
     </message>
@@ -33636,8 +33632,40 @@
         <translation>broker 已崩溃</translation>
     </message>
     <message>
-        <source>It logged no shutdown before it started again at %1. Its last line is %2</source>
-        <translation>它在 %1 再次启动之前没有记录关闭。它的最后一行是 %2</translation>
+        <source>Broker %1 stopped logging</source>
+        <translation>Broker %1 停止输出日志</translation>
+    </message>
+    <message>
+        <source>The broker stopped logging</source>
+        <translation>Broker 停止输出日志</translation>
+    </message>
+    <message>
+        <source>It logged no shutdown before it was launched again at %1.</source>
+        <translation>它在 %1 再次启动之前没有记录关闭。</translation>
+    </message>
+    <message>
+        <source>Either it crashed, or a file of its log is missing.</source>
+        <translation>它要么崩溃了，要么缺少一个日志文件。</translation>
+    </message>
+    <message>
+        <source>Its last line is %1</source>
+        <translation>它的最后一行是 %1</translation>
+    </message>
+    <message>
+        <source>Group %1 went ahead</source>
+        <translation>消费者组 %1 向前跳变</translation>
+    </message>
+    <message>
+        <source>The commits do not show whether it read the records between.</source>
+        <translation>从提交中看不出它是否读取了其间的消息。</translation>
+    </message>
+    <message>
+        <source>(empty)</source>
+        <translation>（空）</translation>
+    </message>
+    <message>
+        <source>Long runs of intervals without records are not listed.</source>
+        <translation>连续多个没有消息的时间段未列出。</translation>
     </message>
 </context>
 <context>
@@ -35347,6 +35375,10 @@
     <message>
         <source>Field to count by</source>
         <translation>用于统计的字段</translation>
+    </message>
+    <message>
+        <source>The log has grown. Choose the field again to count its new records too.</source>
+        <translation>日志已增长。请重新选择该字段，以便把新消息也统计在内。</translation>
     </message>
 </context>
 <context>
@@ -42273,6 +42305,14 @@ Uses Qt %1.</source>
     <message>
         <source>%1 offsets</source>
         <translation>%1 个偏移量</translation>
+    </message>
+    <message>
+        <source>The log&apos;s times are %1 ahead of UTC.</source>
+        <translation>该日志的时间比 UTC 快 %1。</translation>
+    </message>
+    <message>
+        <source>The log&apos;s times are %1 behind UTC.</source>
+        <translation>该日志的时间比 UTC 慢 %1。</translation>
     </message>
 </context>
 <context>

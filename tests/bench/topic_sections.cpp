@@ -156,7 +156,7 @@ void measureTrafficByHeaders(const Options& options, const std::string& home)
     printHeading("The traffic of 100 partitions from their headers, over check --depth walk");
     const std::vector<Workload> topic = writeTopic(home, /*wholeOrders=*/false, kTopicPartitions, options.bytes);
     compare({"without a check's summaries", 1, options.bytes,
-             [&] { value(core::trafficByHeaders(*listOfTopic(topic), {})); },
+             [&] { value(core::trafficByHeaders(*listOfTopic(topic), /*hidesDeleted=*/true, {})); },
              [&] {
                  runChild({options.seglens, "check", home, "--depth", "walk"});
              }},

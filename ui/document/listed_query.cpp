@@ -52,11 +52,14 @@ QString timeSpanText(const core::TimeSpan& time)
     if (!areMultiplesOf(60'000)) {
         form += areMultiplesOf(1000) ? QStringLiteral(":ss") : QStringLiteral(":ss.zzz");
     }
-    if (from.date() != to.date()) {
+    if (from.date().year() != to.date().year()) {
+        form.prepend(QStringLiteral("yyyy-MM-dd "));
+    } else if (from.date() != to.date()) {
         //: a day before a time, in QDate::toString() form, as in "28 Dec"
         form.prepend(ListedQuery::tr("d MMM") + u' ');
     }
-    return QStringLiteral("%1 – %2").arg(QLocale().toString(from, form), QLocale().toString(to, form));
+    const QString start = QLocale().toString(from, form);
+    return from == to ? start : QStringLiteral("%1 – %2").arg(start, QLocale().toString(to, form));
 }
 
 } // namespace ui

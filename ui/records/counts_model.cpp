@@ -117,7 +117,7 @@ QVariant CountsModel::data(const QModelIndex& index, int role) const
         return isValue ? fixedFont() : secondaryFont();
     case Qt::ForegroundRole:
         if (column == Value || column == InAll) {
-            return Tints::current().color(isValue ? Tint::Accent : Tint::Text2);
+            return Tints::current().color(isValue && !valueAt(index.row())->isCut ? Tint::Accent : Tint::Text2);
         }
         return {};
     default:

@@ -111,6 +111,12 @@ CountsPanel::CountsPanel(const ViewContext& context, QWidget* parent)
         }
         forgetCounts(true);
     });
+    for (const auto grew : {&Document::logGrew, &Document::topicLogsChanged}) {
+        connect(&context.document, grew, this, [this] {
+            hasGrown_ = step_ != Step::None || ofListed_ != nullptr || ofAll_ != nullptr;
+            note_->setText(note());
+        });
+    }
     onRestyle(this, [this] { retranslate(); });
     retranslate();
 }
@@ -136,7 +142,10 @@ void CountsPanel::countBy(const core::CountedField& field)
 void CountsPanel::forgetCounts(bool alsoOfAll)
 {
     ofListed_.reset();
-    ofAll_ = alsoOfAll ? nullptr : ofAll_;
+    if (alsoOfAll || hasGrown_) {
+        ofAll_.reset();
+    }
+    hasGrown_ = false;
     isStopped_ = false;
     step_ = Step::None; // the next job stops one that runs
     soon_.start();
@@ -185,6 +194,7 @@ void CountsPanel::count(Step step)
 {
     if (step == Step::All && ofAll_ != nullptr) { // the list has all records again
         ofListed_ = ofAll_;
+        context_.document.stop(this, QStringLiteral("counts"));
         return;
     }
 
@@ -283,11 +293,6 @@ void CountsPanel::showCounts()
     emit loadedChanged();
 }
 
-QString CountsPanel::noteText() const
-{
-    return note_->text();
-}
-
 QString CountsPanel::note() const
 {
     if (isStopped_) {
@@ -300,7 +305,8 @@ QString CountsPanel::note() const
     const core::CountTotals& totals = ofListed_->counts.totals;
     const core::ValueCounts& values = ofListed_->counts.byValue;
     const bool hasGaps = !totals.corruptPartitions.empty() || totals.unreadable || totals.unverified > 0;
-    const QString doubts = paragraphOf({
+    QString doubts = paragraphOf({
+        hasGrown_ ? tr("The log has grown. Choose the field again to count its new records too.") : QString(),
         localized(core::approximateCountsNote(values)),
         hasGaps ? tr("Some data is corrupt or unreadable, so the counts may be wrong.") : QString(),
         totals.undecoded > 0 ? localized(core::undecodedValuesNote(totals.undecoded)) : QString(),

@@ -26,8 +26,6 @@ public:
     bool isLoaded() const override { return !isVisible() || (!soon_.isActive() && step_ == Step::None); }
     void countBy(const core::CountedField& field);
     RowTable* table() const { return table_; }
-    /// The line below the table.
-    QString noteText() const;
 
 signals:
     void fieldsWanted();
@@ -70,6 +68,7 @@ private:
     bool hidesDeleted_ = true; // in `ofAll_`
     Step step_ = Step::None;
     bool isStopped_ = false;
+    bool hasGrown_ = false; // the log, since the counting began
 };
 
 } // namespace ui

@@ -111,7 +111,9 @@ void TrafficGraph::setSelected(const std::optional<core::TimeSpan>& times)
 
 void TrafficGraph::setRoom(int barsHeight, int lanesRoom)
 {
-    if (std::exchange(barsHeight_, barsHeight) + std::exchange(lanesRoom_, lanesRoom) != barsHeight + lanesRoom) {
+    if (barsHeight != barsHeight_ || lanesRoom != lanesRoom_) {
+        barsHeight_ = barsHeight;
+        lanesRoom_ = lanesRoom;
         refresh();
     }
 }
@@ -132,7 +134,11 @@ ValueRange TrafficGraph::withNearEvents(const core::TimeSpan& times) const
             all.include({.first = std::max<std::int64_t>(event.time, 0), .last = event.time});
         }
     }
-    return {.from = all.first, .to = all.last + 1};
+
+    // Without a margin, the first and the last bar could be cut down to a pixel.
+    constexpr std::int64_t kMarginsInWidth = 200;
+    const std::int64_t margin = (all.last - all.first) / kMarginsInWidth;
+    return {.from = std::max<std::int64_t>(all.first - margin, 0), .to = all.last + 1 + margin};
 }
 
 ValueRange TrafficGraph::wholeRange() const
@@ -151,7 +157,7 @@ void TrafficGraph::refresh()
 {
     const TrafficLayout layout(barsHeight_, lanesRoom_, scene_.content->lanes.size());
     const double left = scaled(kGraphLeftMargin);
-    const TimelineScale scale(showsWhole_ ? wholeRange() : zoom_.value_or(usualRange()), left,
+    const TimelineScale scale(showsWhole_ ? FineRange(wholeRange()) : zoom_.value_or(FineRange(usualRange())), left,
                               width() - left - kGraphRightMargin);
 
     TrafficScene next(scene_.content, layout, scale, scene_.measure);

@@ -187,8 +187,8 @@ void TrafficPainter::amountAxis()
 
     // A scale has whole numbers, and counts upwards here.
     const TimelineScale heights({0, std::llround(std::ceil(scene_.fullHeight))}, 0, box.height());
-    for (const std::int64_t amount :
-         roundValues(heights, 2 * line, isBytes ? roundSizes() : std::vector<std::int64_t>())) {
+    for (const std::int64_t amount : roundValues(heights, std::min(2 * line, box.height() / 2.5),
+                                                 isBytes ? roundSizes() : std::vector<std::int64_t>())) {
         const double y = std::floor(box.bottom() - static_cast<double>(amount) / scene_.fullHeight * box.height());
         if (y < box.top() - 1) {
             continue;

@@ -1,3 +1,6 @@
+// Every change only starts a timer, and goOn() then picks the one job that would improve the bars in view: the headers,
+// the records, or the filter's matches, in that order. Each finished job calls it again, until nothing is left to gain.
+
 #include "ui/timeline/traffic_source.h"
 
 #include "ui/document/document.h"
@@ -73,14 +76,14 @@ void TrafficSource::setBars(const std::optional<core::BarGrid>& bars)
     if (std::exchange(bars_, bars) == bars) {
         return;
     }
-    takesAnyTime_ = false;
+    wantsExactBars_ = false;
     soon_.start(walked_ != nullptr ? kZoomSettlesMs : 0);
 }
 
 void TrafficSource::countExactly()
 {
     isStopped_ = false;
-    takesAnyTime_ = true;
+    wantsExactBars_ = true;
     decodedBars_.reset();
     soon_.start(0);
 }
@@ -100,6 +103,7 @@ void TrafficSource::takeLog()
     }
     if (indexed == nullptr) {
         events_.clear();
+        hasEvents_ = false;
         isStopped_ = false;
         wantsEvents_ = true;
     }
@@ -138,12 +142,13 @@ void TrafficSource::readEvents()
     document_.run<Events>(
         this, QStringLiteral("events"), QString(),
         [subject = document_.subject(), list = ScopeRecords::of(document_).list()](const core::RunContext& context) {
-            return core::Result<Events>(core::trafficEvents(subject.get(), *list, context));
+            return core::trafficEvents(subject.get(), *list, context);
         },
         [this](const core::Result<Events>& events) {
             readsEvents_ = false;
             if (events && !wantsEvents_) {
                 events_ = events.value();
+                hasEvents_ = true;
             }
             emit changed();
             emit loadedChanged();
@@ -168,12 +173,13 @@ void TrafficSource::goOn()
         if (mayWalk()) {
             walk();
         }
-    } else if (const auto ofAll = choiceFor(isOutdated_ ? KnownTraffic() : all_)) {
+        return;
+    }
+
+    const bool hasAllMatches = matches_.whole != nullptr && matches_.whole->source == core::Traffic::Source::Records;
+    if (const auto ofAll = choiceFor(isOutdated_ ? KnownTraffic() : all_)) {
         decode(Step::Records, *ofAll);
-    } else if (const auto ofMatches =
-                   matches_.whole != nullptr && matches_.whole->source == core::Traffic::Source::Records
-                       ? choiceFor(matches_)
-                       : std::nullopt) {
+    } else if (const auto ofMatches = hasAllMatches ? choiceFor(matches_) : std::nullopt) {
         decode(Step::Matches, *ofMatches);
     } else {
         cancel();
@@ -188,7 +194,7 @@ bool TrafficSource::mayWalk() const
     }
     const bool isChecked =
         document_.stage() == Document::Stage::Ready && document_.coverage().progress == core::Coverage::Progress::Done;
-    return takesAnyTime_ || topic_.log()->bytes <= kInstantlyReadBytes || (isChecked && !document_.isFollowing());
+    return wantsExactBars_ || topic_.log()->bytes <= kInstantlyReadBytes || (isChecked && !document_.isFollowing());
 }
 
 void TrafficSource::walk()
@@ -196,8 +202,8 @@ void TrafficSource::walk()
     const bool isLarge = topic_.log()->bytes > kMostUnaskedBytes;
     run(
         Step::Headers, isLarge ? tr("Reading the traffic") : QString(),
-        [list = ScopeRecords::of(document_).list()](const core::RunContext& context) {
-            return core::trafficByHeaders(*list, context);
+        [list = ScopeRecords::of(document_).list(), hidesDeleted = hidesDeleted_](const core::RunContext& context) {
+            return core::trafficByHeaders(*list, hidesDeleted, context);
         },
         [this](KnownTraffic::Shared walked) {
             walked_ = std::move(walked);
@@ -218,7 +224,7 @@ std::optional<core::PieceChoice> TrafficSource::choiceFor(const KnownTraffic& kn
     const bool isFirst = known.whole == nullptr || known.whole->source != core::Traffic::Source::Records;
     const core::PieceChoice sure =
         core::choosePieces(walked_->pieces, bars_->times(), isSmall && isFirst ? PieceReach::All : PieceReach::Sure);
-    if (takesAnyTime_ || sure.bytes <= kMostUnaskedBytes) {
+    if (wantsExactBars_ || sure.bytes <= kMostUnaskedBytes) {
         return sure;
     }
 

@@ -46,7 +46,7 @@ public:
     /// Of the filter. `whole` is null without one.
     const KnownTraffic& matches() const { return matches_; }
     const std::vector<core::TrafficEvent>& events() const { return events_; }
-    bool hasEvents() const { return !wantsEvents_ && !readsEvents_; } // they are read, even if there are none
+    bool hasEvents() const { return hasEvents_; } // they are read, even if there are none
     bool isLoaded() const { return !soon_.isActive() && step_ == Step::None && !readsEvents_; }
 
 signals:
@@ -84,10 +84,11 @@ private:
     std::optional<core::BarGrid> decodedBars_; // of the job that runs
     bool isOutdated_ = false;                  // all_ is still shown, but the log has grown
     bool hidesDeleted_ = true;
-    bool isStopped_ = false; // by the user, so nothing more is read unasked
-    bool takesAnyTime_ = false;
+    bool isStopped_ = false;      // by the user or an error, so nothing more is read unasked
+    bool wantsExactBars_ = false; // the user has asked for them, however long that takes
     bool wantsEvents_ = false;
     bool readsEvents_ = false;
+    bool hasEvents_ = false;
 };
 
 } // namespace ui

@@ -1,5 +1,7 @@
 #include "ui/timeline/traffic_view.h"
 
+#include <QPushButton>
+
 #include <algorithm>
 #include <set>
 
@@ -151,7 +153,7 @@ void TrafficView::takeLog()
     assessment_.reset();
     faults_.clear();
     amount_.reset();
-    isLookingUp_ = false;
+    isLookingUp_ = isLookingUp_ && topic_.log()->traffic != nullptr; // a log that only grows keeps the click
     takeFaults();
     refreshContent();
     followSelection();
@@ -183,13 +185,12 @@ void TrafficView::refreshContent()
     const auto isOfLog = [&log](const TopicFault& fault) { return fault.partition < log.partitions.size(); };
     std::ranges::copy_if(faults_, std::back_inserter(content.faults), isOfLog);
 
-    const core::Traffic none;
-    const core::Traffic& traffic =
-        log.traffic != nullptr && source_->all().whole != nullptr ? *source_->all().whole : none;
-    if (&traffic != &none) {
+    if (log.traffic != nullptr && source_->all().whole != nullptr) {
         content.all = source_->all();
         content.matches = source_->matches();
     }
+    const core::Traffic empty;
+    const core::Traffic& traffic = content.all.whole != nullptr ? *content.all.whole : empty;
     content.lanes = partitionsWithLane(log.partitions.size(), traffic.cells, content.faults);
     content.holes = shownHolesOf(traffic.holes, log, assessment_.get());
     content.events = eventsBesidePauses(source_->events(), traffic.pauses);
@@ -368,10 +369,13 @@ void TrafficView::refreshHeader()
     }
     legend_->setEntries(std::move(entries));
 
-    const auto lengthOf = [](const ValueRange& range) { return TrafficWords::length(range.to - range.from); };
+    const core::TimeSpan all =
+        scene.content->hasTimes() ? scene.content->all.whole->times.value_or(core::TimeSpan()) : core::TimeSpan();
+    const std::int64_t inView = scene.scale.range().to - scene.scale.range().from;
     const QString whole = context_.document.isLogDir() ? tr("Whole topic") : tr("Whole partition");
     //: the time in view, and that of all records, as in "2 h 18 min of 3 d"
-    const QString part = tr("%1 of %2").arg(lengthOf(scene.scale.range()), lengthOf(graph_->wholeRange()));
+    const QString part =
+        tr("%1 of %2").arg(TrafficWords::length(inView), TrafficWords::length(std::max(all.last - all.first, inView)));
     zoom_->setText(graph_->isZoomed() ? part : whole);
 }
 

@@ -2,6 +2,7 @@
 // The traffic graph with its title, legend and menu. It is the timeline of a whole topic, and that of a partition which
 // is scaled by time. It follows the document, the filter and the selection, and sets the selection.
 
+#include "core/storage/segment/lookup.h"
 #include "ui/document/view.h"
 #include "ui/timeline/traffic_graph.h"
 

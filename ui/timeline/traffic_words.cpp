@@ -92,7 +92,10 @@ QString TrafficWords::recordsDuring(const TrafficScene& scene, const core::TimeS
     const KnownTraffic::Sum all = scene.content->all.sum(core::gridOfOneBar(times), scene.measure);
     QString words = amount(all.bars.ofAll.front(), scene.measure, all.isExact);
 
-    if (scene.content->matches.whole != nullptr) {
+    // Outside the selected time, nothing was searched.
+    const bool wasSearched =
+        !scene.selected || (scene.selected->first <= times.first && times.last <= scene.selected->last);
+    if (scene.content->matches.whole != nullptr && wasSearched) {
         const KnownTraffic::Sum matches =
             scene.content->matches.sum(core::gridOfOneBar(times), core::TrafficMeasure::Records);
         const QString number = formatCount(std::llround(matches.bars.ofAll.front()));
@@ -158,9 +161,15 @@ QString TrafficWords::event(const core::TrafficEvent& event)
 
 QString TrafficWords::eventInFull(const core::TrafficEvent& event)
 {
-    return paragraphOf(
-        {TrafficWords::event(event), localized(event.evidence),
-         event.isZoneAssumed ? tr("The log does not show its time zone, so it is taken as UTC.") : QString()});
+    QString zone;
+    if (event.isZoneAssumed) {
+        zone = tr("The log does not show its time zone, so it is taken as UTC.");
+    } else if (event.logAheadMs != 0) {
+        zone = (event.logAheadMs > 0 ? tr("The log's times are %1 ahead of UTC.")
+                                     : tr("The log's times are %1 behind UTC."))
+                   .arg(formatDuration(std::abs(event.logAheadMs)));
+    }
+    return paragraphOf({TrafficWords::event(event), localized(event.evidence), zone});
 }
 
 QString TrafficWords::lane(const TrafficScene& scene, std::size_t lane)

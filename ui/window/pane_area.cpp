@@ -145,6 +145,13 @@ PaneArea::PaneArea(const ViewContext& context, QWidget* page, QWidget* parent)
         }
         showCounts(true);
     });
+    // A partition's first screen has no switch to the counts. It appears for a user who looks at the traffic.
+    const auto offerCounts = [this] {
+        if (!std::exchange(offersCounts_, true)) {
+            arrange();
+        }
+    };
+    connect(context.actions.action(QStringLiteral("view.axisTime")), &QAction::triggered, this, offerCounts);
     connect(counts_, &CountsPanel::fieldsWanted, this, [this] { showCounts(false); });
     connect(&context.pages, &Pages::recordRequested, this, [this] { showCounts(false); });
     connect(&context.document, &Document::glanceReady, this, &PaneArea::arrange);
@@ -191,7 +198,7 @@ void PaneArea::setDrawerOpen(bool open)
 void PaneArea::showCounts(bool shown)
 {
     const bool hadFocus = pane_->isAncestorOf(QApplication::focusWidget());
-    hasShownCounts_ = hasShownCounts_ || shown;
+    offersCounts_ = offersCounts_ || shown;
     if (std::exchange(wantsCounts_, shown) != shown) {
         arrange();
     }
@@ -229,7 +236,7 @@ void PaneArea::arrange()
     const bool isBesideList = arrangement_.isBesidePage && arrangement_.showsPage;
     const bool showsCounts = wantsCounts_ && isBesideList;
     const bool hasPanel = arrangement_.showsFields || arrangement_.showsBytes || showsCounts;
-    static_cast<FieldsPanel*>(fields_)->offerCounts(isBesideList && (document_.isLogDir() || hasShownCounts_));
+    static_cast<FieldsPanel*>(fields_)->offerCounts(isBesideList && (document_.isLogDir() || offersCounts_));
     panels_->setVisible(!showsCounts);
     counts_->setVisible(showsCounts);
     page_->setVisible(arrangement_.showsPage);

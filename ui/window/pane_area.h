@@ -79,7 +79,7 @@ private:
     Arrangement arrangement_;
     Sizes sizes_;
     bool wantsCounts_ = false;
-    bool hasShownCounts_ = false; // until then, a partition has no switch for them
+    bool offersCounts_ = false; // until then, a partition has no switch for them
     bool isDrawer_ = false;
     bool isDrawerOpen_ = false;
 };

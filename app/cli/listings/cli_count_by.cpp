@@ -48,9 +48,9 @@ std::optional<core::CountedBy> countedByOf(Session& session)
         return core::countedFieldNamed(name);
     }
 
-    const std::optional<std::int64_t> ms =
-        parseAgeMs(std::string_view(name).substr(std::min(name.size(), sizeof("time"))));
-    if (ms.value_or(0) <= 0) {
+    const std::string interval = name == "time" ? "" : name.substr(name.find(':') + 1);
+    const std::optional<std::int64_t> ms = parseAgeMs(interval);
+    if (ms.value_or(0) <= 0 || interval.starts_with('-')) {
         session.failUsage(TR("--count-by time needs an interval, as in time:30s, time:5m or time:1h; for a field of "
                              "that name, use value.time"));
         return std::nullopt;
@@ -76,12 +76,15 @@ std::vector<core::Text> printCounts(Session& session, const core::RecordCounts& 
     const Arguments& arguments = session.arguments();
     const core::CountLook look{
         .payload = payload, .isCsv = arguments.csv, .mostRows = arguments.limit.value_or(UINT64_MAX)};
-    core::writeCountRows(counts, by, session.rowFormat(core::countColumns(by)), look,
-                         [&session](std::string_view rows) {
-                             session.document().rows(rows);
-                             return !session.mustEnd();
-                         });
+    const auto write = [&session](std::string_view rows) {
+        session.document().rows(rows);
+        return !session.mustEnd();
+    };
+    const core::Text leftOut = core::writeCountRows(counts, by, session.rowFormat(core::countColumns(by)), look, write);
     session.document().flush();
+    if (!leftOut.empty()) {
+        session.note(leftOut);
+    }
 
     const core::CountedField* const field = std::get_if<core::CountedField>(&by);
     const bool hidesNames = field != nullptr && field->isContent() && arguments.payload.empty();

@@ -22,8 +22,12 @@ struct AgeUnit {
 };
 
 constexpr AgeUnit kAgeUnits[] = {
-    {"s sec second seconds", 1'000}, {"m min minute minutes", 60'000}, {"h hour hours", 3'600'000},
-    {"d day days", kMsOfDay},        {"w week weeks", 7 * kMsOfDay},
+    {"ms", 1},
+    {"s sec second seconds", 1'000},
+    {"m min minute minutes", 60'000},
+    {"h hour hours", 3'600'000},
+    {"d day days", kMsOfDay},
+    {"w week weeks", 7 * kMsOfDay},
 };
 
 std::optional<std::int64_t> parseTimeBefore(std::int64_t nowMs, std::string_view text)

@@ -253,7 +253,9 @@ core::Case openCase(Session& session, core::SortedPaths sorted, core::StartOptio
 bool LazyCase::readSchemaFiles(bool filters)
 {
     const Arguments& arguments = session_.arguments();
-    if (!filters && !arguments.csv && payloadForm(arguments) != core::PayloadForm::Decoded) {
+    const bool decodes =
+        filters || arguments.csv || arguments.countBy || payloadForm(arguments) == core::PayloadForm::Decoded;
+    if (!decodes) {
         if (!arguments.schemas.empty()) {
             session_.note(TR("--schema has no effect without --payload decoded"));
         }

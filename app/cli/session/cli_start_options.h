@@ -53,10 +53,10 @@ public:
     const core::Case& get();
     const core::Broker& brokerOf(const core::PartitionDir& partition) { return get().brokerOf(partition); }
     core::Settings settingsOf(const core::PartitionDir& partition) { return brokerOf(partition).settingsOf(partition); }
-    /// Reads the files of --schema, which `filters` or the payload form may need. False after a failure, which has
-    /// been told.
+    /// Reads the files of --schema, which `filters`, a count or the payload form may need. False after a failure,
+    /// which has been told.
     bool readSchemaFiles(bool filters = false);
-    /// One that decodes nothing if neither needs it.
+    /// One that decodes nothing if none of those needs it.
     core::SchemaDecoder schemasOf(const core::PartitionDir& partition);
 
 private:

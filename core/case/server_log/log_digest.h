@@ -154,7 +154,8 @@ struct LogMilestone {
         Stop,
         Failure,
         Truncation,
-        LastLine // before a start, or of the file
+        BeforeStart, // the last line before one, in the same file
+        EndOfFile    // its last line
     };
     Kind kind = Kind::Ready;
     LogQuote quote = {};

@@ -41,7 +41,7 @@ void MilestoneReader::takeEntry(const LoggedEntry& entry, const EntryMatch& foun
     const bool fails = event == RunEvent::StartFailed || event == RunEvent::Halted;
 
     if (beginsRun(event)) {
-        addLastLine();
+        addLastLine(Kind::BeforeStart);
         isEnding_ = false;
     } else if (event == RunEvent::Ready) {
         addAsLatest(ofRuns_, milestoneOf(Kind::Ready, entry));
@@ -60,10 +60,10 @@ void MilestoneReader::takeEntry(const LoggedEntry& entry, const EntryMatch& foun
     }
 }
 
-void MilestoneReader::addLastLine()
+void MilestoneReader::addLastLine(LogMilestone::Kind kind)
 {
     if (!last_.text.empty() && !isEnding_) {
-        addAsLatest(ofRuns_, milestoneOf(LogMilestone::Kind::LastLine, last_));
+        addAsLatest(ofRuns_, milestoneOf(kind, last_));
     }
 }
 
@@ -99,7 +99,7 @@ void MilestoneReader::keepAsLast(LoggedEntry& entry, RunEvent event, bool hasNam
 
 void MilestoneReader::finishInto(LogDigest& digest)
 {
-    addLastLine();
+    addLastLine(LogMilestone::Kind::EndOfFile);
     digest.zones.assign(zones_.begin(), zones_.end());
     digest.milestones.assign(ofRuns_.begin(), ofRuns_.end());
     digest.milestones.insert(digest.milestones.end(), truncations_.begin(), truncations_.end());

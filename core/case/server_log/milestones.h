@@ -17,7 +17,7 @@ public:
     void finishInto(LogDigest& digest);
 
 private:
-    void addLastLine();
+    void addLastLine(LogMilestone::Kind kind);
     void takeClock(const LoggedEntry& entry);
 
     std::deque<LogMilestone> ofRuns_; // the latest, like the next two

@@ -34,8 +34,8 @@ public:
         const CountedField key{Kind::Field, {RecordField::Part::Key}};
         CountableFields countable{.all = {key, {Kind::Producer}, {Kind::Partition}}, .suggested = key};
 
-        std::ranges::stable_partition(seen_,
-                                      [](const Seen& each) { return each.field.part == RecordField::Part::Header; });
+        std::stable_partition(seen_.begin(), seen_.end(),
+                              [](const Seen& each) { return each.field.part == RecordField::Part::Header; });
         for (const Seen& each : seen_) {
             countable.all.push_back({Kind::Field, each.field});
             const bool sortsRecords =

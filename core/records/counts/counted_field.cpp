@@ -7,6 +7,7 @@
 
 #include "core/format/values/connect_json.h"
 #include "core/format/values/known_headers.h"
+#include "core/format/values/value_tree.h"
 #include "core/format/values/value_writer.h"
 #include "core/records/query/json_lookup.h"
 
@@ -30,8 +31,8 @@ CountedField countedFieldNamed(std::string_view name)
     if (name == "producer" || name == "partition") {
         return {.kind = name == "producer" ? Kind::Producer : Kind::Partition};
     }
-    if (name.starts_with("header.") || name.starts_with("headers.")) {
-        return {Kind::Field, {Part::Header, {std::string(name.substr(name.find('.') + 1))}}};
+    if (name.starts_with("header.") || name.starts_with("headers.") || name.starts_with("header ")) {
+        return {Kind::Field, {Part::Header, {std::string(name.substr(name.find_first_of(". ") + 1))}}};
     }
     if (name == "key" || name == "value" || FieldTest::namesPart(name)) {
         const std::vector<std::string> steps = stepsOfPath(name);
@@ -162,7 +163,7 @@ void FieldValueReader::addDecoded(RecordPart part, const SchemaDecoder& schemas,
             values_.pop_back();
         }
         addCopy(text);
-        followsArray = text.starts_with('[') && text.ends_with(']') && text != "[]";
+        followsArray = text.starts_with('[') && text != "[]" && treeOfJson(text).has_value();
         return false;
     };
     const bool isName = counted_.kind == CountedField::Kind::Name;

@@ -54,7 +54,7 @@ MatchCount countPiece(const RecordList& list, const ListQuery& query, const List
         if (entry.kind == Kind::Record) {
             count.uncommitted.add(entry.batch.header, entry.batch.transaction);
         }
-        if (options.withTimes && entry.record != nullptr) {
+        if (options.withTimes && entry.record != nullptr && !entry.batch.header.isControl()) {
             count.times.add(timeCellOf(entry));
         }
         if (options.withPlaces && entry.record != nullptr) {

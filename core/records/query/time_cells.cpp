@@ -26,9 +26,6 @@ void TimeCells::add(const TimeCell& cell)
     if (cell.first < 0) {
         return;
     }
-    earliest_ = std::min(earliest_, cell.first);
-    latest_ = std::max(latest_, cell.last);
-
     append(cell);
     if (cells_.size() > limit_) {
         widenCells();

@@ -54,9 +54,6 @@ public:
     /// In no particular order.
     const std::vector<TimeCell>& cells() const { return cells_; }
     bool empty() const { return cells_.empty(); }
-    /// These two mean nothing without a record.
-    std::int64_t earliest() const { return earliest_; }
-    std::int64_t latest() const { return latest_; }
 
 private:
     void append(const TimeCell& cell);
@@ -67,8 +64,6 @@ private:
     std::vector<TimeCell> cells_;
     std::int64_t cellMs_ = 1;
     std::int64_t startOfLastCell_ = 0; // of its interval of `cellMs_`
-    std::int64_t earliest_ = INT64_MAX;
-    std::int64_t latest_ = 0;
 };
 
 } // namespace core

@@ -10,18 +10,22 @@ namespace {
 
 /// A topic with fewer records stays exact at every zoom, without being decoded again.
 constexpr std::size_t kMostDecodedCells = 150'000;
-constexpr std::size_t kMostCellsOutsideBars = 50'000;
+constexpr std::size_t kMostCellsBesideBars = 25'000; // on each side
 
-/// The cells within the bars keep to their borders. Outside them, that could take any amount of memory.
+/// The cells within the bars keep to their borders. Outside them, that could take any amount of memory. The two sides
+/// are kept apart, or a cell could reach across the bars.
 struct DecodedCells {
     DecodedCells(const BarGrid& bars, std::size_t shares)
         : inside(std::max<std::size_t>(kMostDecodedCells / shares, 1), bars)
-        , outside(std::max(kMostCellsOutsideBars / shares, bars.count))
+        , before(std::max(kMostCellsBesideBars / shares, bars.count))
+        , after(before)
     {
     }
 
     TimeCells inside;
-    TimeCells outside;
+    TimeCells before;
+    TimeCells after;
+    std::optional<Error> unreadable;
 };
 
 } // namespace
@@ -63,6 +67,10 @@ Result<Traffic> decodeTraffic(const RecordList& list, const ListQuery& query, co
 
         DecodedCells cells(bars, choice.pieces.size());
         const auto take = [&](const ListEntry& entry) {
+            if (entry.kind == ListEntry::Kind::Unreadable) {
+                cells.unreadable = *entry.error;
+                return false;
+            }
             if (entry.kind != ListEntry::Kind::Record || entry.batch.header.isControl()) {
                 return true;
             }
@@ -71,7 +79,7 @@ Result<Traffic> decodeTraffic(const RecordList& list, const ListQuery& query, co
             if (cell.first >= shown.first && cell.first <= shown.last) {
                 cells.inside.add(cell);
             } else if (isWhole && cell.first < kYear10000) {
-                cells.outside.add(cell);
+                (cell.first < shown.first ? cells.before : cells.after).add(cell);
             }
             return true;
         };
@@ -85,16 +93,23 @@ Result<Traffic> decodeTraffic(const RecordList& list, const ListQuery& query, co
     DecodedCells all(bars, 1);
     const auto addPiece = [&](std::size_t number, const DecodedCells& own) {
         all.inside.add(own.inside);
-        all.outside.add(own.outside);
+        all.before.add(own.before);
+        all.after.add(own.after);
+        all.unreadable = own.unreadable;
         context.report(number + 1, choice.pieces.size());
-        return true;
+        return !all.unreadable;
     };
-    if (!parallelOrdered<DecodedCells>(choice.pieces.size(), quiet, decodePiece, addPiece) || context.stopRequested()) {
+    const Status status = parallelOrdered<DecodedCells>(choice.pieces.size(), quiet, decodePiece, addPiece);
+    if (all.unreadable) {
+        return *all.unreadable;
+    }
+    if (!status || context.stopRequested()) {
         return Error{Errc::Cancelled, "decoding the traffic was cancelled"};
     }
 
-    decoded.cells = all.inside.cells();
-    decoded.cells.insert(decoded.cells.end(), all.outside.cells().begin(), all.outside.cells().end());
+    for (const TimeCells* const part : {&all.before, &all.inside, &all.after}) {
+        decoded.cells.insert(decoded.cells.end(), part->cells().begin(), part->cells().end());
+    }
     decoded.conclude();
     return decoded;
 }

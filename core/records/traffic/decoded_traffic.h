@@ -24,8 +24,8 @@ PieceChoice choosePieces(std::span<const TrafficPiece> pieces, const TimeSpan& t
 /// Counts the records that the query lists in these pieces of `walked`. No cell lies across a border of the bars.
 ///
 /// With all pieces, the result is the whole traffic, and otherwise it has only the cells within the bars. Its pieces
-/// have the times of their listed records, which without a filter makes the next choice smaller. The only error is
-/// Cancelled.
+/// have the times of their listed records, which without a filter makes the next choice smaller. It fails if it is
+/// cancelled, or if a piece can no longer be read.
 Result<Traffic> decodeTraffic(const RecordList& list, const ListQuery& query, const Traffic& walked,
                               const PieceChoice& choice, const BarGrid& bars, const RunContext& context);
 

@@ -1,3 +1,6 @@
+// Each valid batch is compared with the one before it. Damage or skipped offsets between them make a hole, which stays
+// open to correction until the next one is found.
+
 #include "core/records/traffic/holes.h"
 
 #include <algorithm>
@@ -10,6 +13,29 @@ std::int64_t firstTimeOf(const BatchHeader& batch)
     const bool hasOwnTime = batch.timestampType() == TimestampType::CreateTime && !batch.hasDeleteHorizon() &&
                             batch.baseTimestamp.value >= 0;
     return (hasOwnTime ? std::min(batch.baseTimestamp, batch.maxTimestamp) : batch.maxTimestamp).value;
+}
+
+void JoinedHoles::add(const TrafficHole& hole)
+{
+    append(hole);
+    while (holes_.size() > most_) {
+        joinedWithinMs_ = 2 * joinedWithinMs_ + 1;
+        for (const TrafficHole& each : std::exchange(holes_, {})) {
+            append(each);
+        }
+    }
+}
+
+void JoinedHoles::append(const TrafficHole& next)
+{
+    const auto sameKind = std::ranges::find(holes_.rbegin(), holes_.rend(), next.isCorrupt, &TrafficHole::isCorrupt);
+    const bool joins = sameKind != holes_.rend() && next.times.first - sameKind->times.last <= joinedWithinMs_ &&
+                       sameKind->times.first - next.times.last <= joinedWithinMs_;
+    if (joins) {
+        sameKind->times.include(next.times);
+    } else {
+        holes_.push_back(next);
+    }
 }
 
 void HoleFinder::takeBatch(const BatchHeader& batch)
@@ -39,7 +65,9 @@ void HoleFinder::takeBatch(const BatchHeader& batch)
         includeTime(times, lacksOwnOffsets ? batch.maxTimestamp : TimestampMs{firstTimeOf(batch)});
     }
     if (times) {
-        settleLatest();
+        if (latest_) {
+            settled_.add(latest_->hole);
+        }
         latest_ = {{.times = *times, .isCorrupt = ends_.endsCorrupt, .from = before.nextOffset()}, before};
     }
     ends_.last = batch;
@@ -66,35 +94,11 @@ void HoleFinder::takeSegment(const SegmentEnds& segment)
 
 std::vector<TrafficHole> HoleFinder::holes() const
 {
-    HoleFinder settled = *this;
-    settled.settleLatest();
-    return settled.holes_;
-}
-
-void HoleFinder::settleLatest()
-{
-    constexpr std::size_t kMostHoles = 64;
-    const auto append = [this](const TrafficHole& next) {
-        const auto sameKind =
-            std::ranges::find(holes_.rbegin(), holes_.rend(), next.isCorrupt, &TrafficHole::isCorrupt);
-        const bool joins = sameKind != holes_.rend() && next.times.first - sameKind->times.last <= joinedWithinMs_ &&
-                           sameKind->times.first - next.times.last <= joinedWithinMs_;
-        if (joins) {
-            sameKind->times.include(next.times);
-        } else {
-            holes_.push_back(next);
-        }
-    };
-
+    JoinedHoles all = settled_;
     if (latest_) {
-        append(std::exchange(latest_, std::nullopt)->hole);
+        all.add(latest_->hole);
     }
-    while (holes_.size() > kMostHoles) {
-        joinedWithinMs_ = 2 * joinedWithinMs_ + 1;
-        for (const TrafficHole& each : std::exchange(holes_, {})) {
-            append(each);
-        }
-    }
+    return all.holes();
 }
 
 } // namespace core

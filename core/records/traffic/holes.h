@@ -15,6 +15,26 @@ struct TrafficHole {
     Offset from = {};       // its first offset
 };
 
+/// Compaction can leave any number of holes, so close neighbours of one kind are joined once there are many.
+class JoinedHoles {
+public:
+    explicit JoinedHoles(std::size_t most)
+        : most_(most)
+    {
+    }
+
+    /// In the order of the log.
+    void add(const TrafficHole& hole);
+    const std::vector<TrafficHole>& holes() const { return holes_; }
+
+private:
+    void append(const TrafficHole& next);
+
+    std::size_t most_;
+    std::vector<TrafficHole> holes_;
+    std::int64_t joinedWithinMs_ = 0;
+};
+
 /// The first and the last valid batch of a segment, and whether damage lies outside them.
 struct SegmentEnds {
     std::optional<BatchHeader> first = {};
@@ -31,12 +51,11 @@ public:
     /// For the holes between segments.
     void takeSegment(const SegmentEnds& segment);
 
-    /// Compaction can leave any number, so close neighbours of one kind are joined once there are many.
     std::vector<TrafficHole> holes() const;
     const SegmentEnds& ends() const { return ends_; }
 
 private:
-    void settleLatest();
+    static constexpr std::size_t kMostHoles = 64;
 
     /// What follows a hole can be a page from another place of the log, which only a later batch shows.
     struct LatestHole {
@@ -44,8 +63,7 @@ private:
         BatchHeader before;
     };
     std::optional<LatestHole> latest_;
-    std::vector<TrafficHole> holes_;
-    std::int64_t joinedWithinMs_ = 0;
+    JoinedHoles settled_{kMostHoles};
     SegmentEnds ends_;
 };
 

@@ -79,7 +79,7 @@ private:
 
 std::vector<TimeSpan> findPauses(std::vector<TimeCell> cells, std::span<const TrafficHole> holes)
 {
-    constexpr std::int64_t kShortestPauseMs = 1000; // a producer that batches its records is silent for less
+    constexpr std::int64_t kShortestPauseMs = 5000; // a producer that batches or retries is silent for less
 
     const Activity activity(std::move(cells));
     std::vector<TimeSpan> pauses(std::min(activity.silences().size(), kMostJudgedSilences));

@@ -12,6 +12,7 @@ namespace {
 constexpr std::size_t kCellsFromIndexes = 8192; // of all segments together
 constexpr std::size_t kCellsFromHeaders = 200'000;
 constexpr std::size_t kLeastCellsOfPartition = 128;
+constexpr std::size_t kMostHolesOfPartition = 256;
 
 const Error kTrafficStopped{Errc::Cancelled, "reading the traffic was cancelled"};
 
@@ -66,18 +67,19 @@ std::shared_ptr<const WalkedTimes> walkedTimesOf(const PartitionDir& partition, 
 }
 
 /// Joins the segments of one partition, with the holes between them.
-Traffic walkedTrafficOf(std::size_t number, const ListedPartition& partition, std::size_t mostCells,
+Traffic walkedTrafficOf(std::size_t number, const ListedPartition& partition, bool hidesDeleted, std::size_t mostCells,
                         const RunContext& context)
 {
     Traffic traffic;
     TimeCells cells(mostCells);
     HoleFinder between;
+    std::vector<TrafficHole> holes;
     for (const Segment& segment : partition.dir.segments) {
         if (context.stopRequested()) {
             break;
         }
         const bool isDeleted = segment.nextBase && *segment.nextBase <= partition.logStart;
-        if (isDeleted) {
+        if (isDeleted && hidesDeleted) {
             continue;
         }
         const std::shared_ptr<const WalkedTimes> walked = walkedTimesOf(partition.dir, segment, context);
@@ -90,7 +92,7 @@ Traffic walkedTrafficOf(std::size_t number, const ListedPartition& partition, st
             cells.add(cell);
         }
         between.takeSegment(walked->ends);
-        traffic.holes.insert(traffic.holes.end(), walked->holes.begin(), walked->holes.end());
+        holes.insert(holes.end(), walked->holes.begin(), walked->holes.end());
         for (TrafficPiece piece : walked->pieces) {
             piece.partition = number;
             piece.segment = segment.base;
@@ -98,7 +100,13 @@ Traffic walkedTrafficOf(std::size_t number, const ListedPartition& partition, st
         }
     }
 
-    std::ranges::copy(between.holes(), std::back_inserter(traffic.holes));
+    std::ranges::copy(between.holes(), std::back_inserter(holes));
+    std::ranges::sort(holes, {}, &TrafficHole::from);
+    JoinedHoles joined(kMostHolesOfPartition);
+    for (const TrafficHole& hole : holes) {
+        joined.add(hole);
+    }
+    traffic.holes = joined.holes();
     traffic.cells = cells.cells();
     return traffic;
 }
@@ -166,12 +174,12 @@ Result<IndexedTraffic> trafficByIndexes(const RecordList& list, const RunContext
     return indexed;
 }
 
-Result<Traffic> trafficByHeaders(const RecordList& list, const RunContext& context)
+Result<Traffic> trafficByHeaders(const RecordList& list, bool hidesDeleted, const RunContext& context)
 {
     const std::size_t cellsOfPartition =
         std::max(kCellsFromHeaders / std::max<std::size_t>(list.names().size(), 1), kLeastCellsOfPartition);
-    const auto read = [cellsOfPartition](std::size_t number, const ListedPartition& listed, const RunContext& quiet) {
-        return walkedTrafficOf(number, listed, cellsOfPartition, quiet);
+    const auto read = [&](std::size_t number, const ListedPartition& listed, const RunContext& quiet) {
+        return walkedTrafficOf(number, listed, hidesDeleted, cellsOfPartition, quiet);
     };
     return trafficOfAllPartitions(list, Traffic::Source::Headers, context, read);
 }

@@ -41,7 +41,8 @@ struct IndexedTraffic {
 /// From a few entries of each time index, so it costs the same for segments of any size. The only error is Cancelled.
 Result<IndexedTraffic> trafficByIndexes(const RecordList& list, const RunContext& context);
 
-/// Walks the segments for which no check has left a summary. The only error is Cancelled.
-Result<Traffic> trafficByHeaders(const RecordList& list, const RunContext& context);
+/// Walks the segments for which no check has left a summary. `hidesDeleted` is as in ListQuery. The only error is
+/// Cancelled.
+Result<Traffic> trafficByHeaders(const RecordList& list, bool hidesDeleted, const RunContext& context);
 
 } // namespace core

@@ -97,7 +97,7 @@ std::shared_ptr<const WalkedTimes> WalkedTimesBuilder::finish(const FileContent&
 
     const std::size_t bytes = sizeof(WalkedTimes) + walked.cells.size() * sizeof(TimeCell) +
                               walked.pieces.size() * sizeof(TrafficPiece) + walked.holes.size() * sizeof(TrafficHole);
-    const auto part = std::make_shared<const WalkedTimes>(std::move(walked));
+    auto part = std::make_shared<const WalkedTimes>(std::move(walked));
     if (summaries != nullptr && summaries->wants(log)) {
         summaries->keepBulky(log, part, bytes, /*inputs=*/0);
     }

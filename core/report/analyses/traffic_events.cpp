@@ -1,6 +1,8 @@
 #include "core/report/analyses/traffic_events.h"
 
 #include <algorithm>
+#include <deque>
+#include <set>
 
 #include "core/case/case_evidence.h"
 #include "core/case/server_log/quote_text.h"
@@ -56,7 +58,8 @@ private:
                 add(EventKind::Truncation, sentence(TR("%1 was truncated"), {arg::path(line.values.place.dir)}), line);
             }
             break;
-        case LogMilestone::Kind::LastLine:
+        case LogMilestone::Kind::BeforeStart:
+        case LogMilestone::Kind::EndOfFile:
             break;
         }
     }
@@ -64,26 +67,37 @@ private:
     /// Unless the run that began at `start` has logged its end.
     void addCrashBetween(std::int64_t start, std::int64_t nextStart)
     {
-        const LogQuote* last = nullptr;
+        using Kind = LogMilestone::Kind;
+        const LogMilestone* last = nullptr;
         for (const LogMilestone& milestone : story_.milestones) {
             const std::int64_t time = milestone.quote.at.time;
             if (time < start || time >= nextStart) {
                 continue;
             }
-            if (milestone.kind == LogMilestone::Kind::Stop || milestone.kind == LogMilestone::Kind::Failure) {
+            if (milestone.kind == Kind::Stop || milestone.kind == Kind::Failure) {
                 return;
             }
-            if (milestone.kind == LogMilestone::Kind::LastLine && (last == nullptr || time > last->at.time)) {
-                last = &milestone.quote;
+            const bool isLastLine = milestone.kind == Kind::BeforeStart || milestone.kind == Kind::EndOfFile;
+            if (isLastLine && (last == nullptr || time > last->quote.at.time)) {
+                last = &milestone;
             }
         }
+        if (last == nullptr) {
+            return;
+        }
 
-        if (last != nullptr &&
-            add(EventKind::Crash, titleOf(TR("Broker %1 crashed"), TR("The broker crashed")), *last)) {
+        // Between two files of a log, a third can be missing, and the shutdown with it.
+        const bool isSure = last->kind == Kind::BeforeStart;
+        const Text title = isSure ? titleOf(TR("Broker %1 crashed"), TR("The broker crashed"))
+                                  : titleOf(TR("Broker %1 stopped logging"), TR("The broker stopped logging"));
+        if (add(EventKind::Crash, title, last->quote)) {
             TrafficEvent& crash = events_.back();
             crash.latestTime = nextStart - aheadOfUtcAt(nextStart);
-            crash.evidence = sentence(TR("It logged no shutdown before it started again at %1. Its last line is %2"),
-                                      {arg::time(*crash.latestTime), crash.evidence});
+            crash.evidence = sentencesAsOneText(
+                {sentence(TR("It logged no shutdown before it was launched again at %1."),
+                          {arg::time(*crash.latestTime)}),
+                 isSure ? Text() : sentence(TR("Either it crashed, or a file of its log is missing.")),
+                 sentence(TR("Its last line is %1"), {crash.evidence})});
         }
     }
 
@@ -92,16 +106,17 @@ private:
         return story_.nodeId ? sentence(withNodeId, {arg::number(*story_.nodeId)}) : sentence(without);
     }
 
-    /// Returns false for a line without a time.
+    /// Returns false for a line without a time, or one that another of the given files has too.
     bool add(EventKind kind, Text title, const LogQuote& line)
     {
-        if (line.at.time <= 0) {
+        if (line.at.time <= 0 || !added_.emplace(line.at.time, english(title)).second) {
             return false;
         }
         events_.push_back({.kind = kind,
                            .time = line.at.time - aheadOfUtcAt(line.at.time),
                            .title = std::move(title),
                            .evidence = sentenceOf(line),
+                           .logAheadMs = aheadOfUtcAt(line.at.time),
                            .isZoneAssumed = story_.zones.empty()});
         return true;
     }
@@ -116,6 +131,7 @@ private:
     const LogStory& story_;
     const ListedNames& partitions_;
     std::vector<TrafficEvent>& events_;
+    std::set<std::pair<std::int64_t, std::string>> added_; // by their time and title
 };
 
 /// The checkpoint has no times, so an epoch has that of its first record. Each takes a lookup.
@@ -154,23 +170,30 @@ struct GroupMove {
 /// `moves` are of one group, in one direction, at about one time.
 TrafficEvent eventOfMoves(const std::string& group, std::span<const GroupMove> moves, const RecordList& list)
 {
-    std::int64_t offsets = 0;
-    for (const GroupMove& move : moves) {
-        const std::int64_t own = move.goesBack() ? move.from - move.to : move.to - move.from;
-        offsets += std::min(own, INT64_MAX - offsets);
-    }
-
     const GroupMove& first = moves.front();
     const Text ofFirst = sentence(TR("In %1, it committed offset %2 after offset %3."),
                                   {arg::path(list.names()[first.partition]), first.to, first.from});
     const Text ofOthers{
         {TR_N("%n more commits did the same."), "%n more commit did the same."}, {}, std::ssize(moves) - 1};
-    return {.kind = EventKind::GroupJump,
-            .time = first.time,
-            .title = sentence(first.goesBack() ? TR("Group %1 went back by %2") : TR("Group %1 went ahead by %2"),
-                              {arg::path(group), arg::count(offsets)}),
-            .evidence = sentencesAsOneText({ofFirst, moves.size() > 1 ? ofOthers : Text()}),
-            .record = {{first.partition, first.to}}};
+    TrafficEvent event{.kind = EventKind::GroupJump,
+                       .time = first.time,
+                       .evidence = sentencesAsOneText({ofFirst, moves.size() > 1 ? ofOthers : Text()}),
+                       .record = {{first.partition, first.to}}};
+
+    // A sum of the jumps ahead would lack the partitions in which the step was not unusual.
+    if (!first.goesBack()) {
+        event.title = sentence(TR("Group %1 went ahead"), {arg::path(group)});
+        event.evidence = sentencesAsOneText(
+            {event.evidence, sentence(TR("The commits do not show whether it read the records between."))});
+        return event;
+    }
+
+    std::int64_t offsets = 0;
+    for (const GroupMove& move : moves) {
+        offsets += std::min(move.from - move.to, INT64_MAX - offsets);
+    }
+    event.title = sentence(TR("Group %1 went back by %2"), {arg::path(group), arg::count(offsets)});
+    return event;
 }
 
 /// A group commits its partitions one after the other, so the moves of some seconds are one event.
@@ -195,7 +218,8 @@ void addGroupMoves(std::vector<TrafficEvent>& events, const Case& subject, const
     constexpr std::size_t kMostMovesInPartition = 64; // the latest ones
     struct Commits {
         std::int64_t advances = 0;
-        std::vector<GroupMove> moves;
+        Offset highest = {};
+        std::deque<GroupMove> moves;
     };
     std::map<const GroupOffset*, Commits> commits;
     const auto takeCommit = [&commits](const GroupOffset& at) {
@@ -205,11 +229,16 @@ void addGroupMoves(std::vector<TrafficEvent>& events, const Case& subject, const
         // Before a few advances, none can be called unusual.
         constexpr std::int64_t kLeastAdvances = 3;
         Commits& own = commits[&at];
-        const bool jumpsAhead = at.jump && at.jump->to == at.offset && own.advances >= kLeastAdvances;
+        const bool catchesUp = at.previous < own.highest; // after it went back
+        const bool jumpsAhead = at.jump && at.jump->to == at.offset && own.advances >= kLeastAdvances && !catchesUp;
         own.advances += at.offset > at.previous ? 1 : 0;
+        own.highest = std::max(own.highest, at.previous);
+
         if (at.offset < at.previous || jumpsAhead) {
-            own.moves.erase(own.moves.begin(), own.moves.begin() + (own.moves.size() == kMostMovesInPartition ? 1 : 0));
             own.moves.push_back({.time = at.time.value, .from = at.previous, .to = at.offset});
+        }
+        if (own.moves.size() > kMostMovesInPartition) {
+            own.moves.pop_front();
         }
     };
 
@@ -233,7 +262,7 @@ void addGroupMoves(std::vector<TrafficEvent>& events, const Case& subject, const
 
 } // namespace
 
-std::vector<TrafficEvent> trafficEvents(const Case* subject, const RecordList& list, const RunContext& context)
+Result<std::vector<TrafficEvent>> trafficEvents(const Case* subject, const RecordList& list, const RunContext& context)
 {
     constexpr std::size_t kMostEpochs = 2000; // of all partitions
     std::vector<TrafficEvent> events;
@@ -257,12 +286,11 @@ std::vector<TrafficEvent> trafficEvents(const Case* subject, const RecordList& l
         addGroupMoves(events, *subject, *broker, partitions, list, context);
     }
 
-    // The same lines can be in two of the given files.
+    if (context.stopRequested()) {
+        return Error{Errc::Cancelled, "reading the events was cancelled"};
+    }
+
     std::ranges::stable_sort(events, {}, &TrafficEvent::time);
-    const auto isRepeated = [](const TrafficEvent& a, const TrafficEvent& b) {
-        return !a.record && a.time == b.time && a.title == b.title;
-    };
-    events.erase(std::unique(events.begin(), events.end(), isRepeated), events.end());
     return events;
 }
 

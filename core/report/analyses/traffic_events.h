@@ -17,7 +17,8 @@ struct TrafficEvent {
     Text evidence = {}; // sentences with the line of the log, or with the offsets
     /// A crash leaves no line. It came between `time`, which is that of the last line, and the next start.
     std::optional<std::int64_t> latestTime = {};
-    bool isZoneAssumed = false; // its server log does not show its time zone, and is taken to be in UTC
+    std::int64_t logAheadMs = 0; // how far the times of its server log are ahead of UTC
+    bool isZoneAssumed = false;  // its server log does not show its time zone, and is taken to be in UTC
 
     struct Record {
         std::size_t partition = 0; // in the list
@@ -26,7 +27,8 @@ struct TrafficEvent {
     std::optional<Record> record = {}; // with which the epoch begins, or at which the group goes on
 };
 
-/// The earliest first. `subject` is null for a partition without a case around it, which has only its epochs.
-std::vector<TrafficEvent> trafficEvents(const Case* subject, const RecordList& list, const RunContext& context);
+/// The earliest first. `subject` is null for a partition without a case around it, which has only its epochs. The only
+/// error is Cancelled.
+Result<std::vector<TrafficEvent>> trafficEvents(const Case* subject, const RecordList& list, const RunContext& context);
 
 } // namespace core

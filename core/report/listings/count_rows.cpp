@@ -17,8 +17,9 @@ constexpr std::array kColumnsOfValueCounts = {Column{"records", TR("RECORDS")}, 
 constexpr std::array kColumnsOfTimeCounts = {Column{"time", TR("TIME"), Align::Left}, Column{"records", TR("RECORDS")},
                                              Column{"bytes", TR("BYTES")}};
 
-/// One record that is dated a year ahead must not add millions of rows.
-constexpr std::int64_t kMostEmptyIntervals = 10'000;
+// Records that are dated far from each other must not add millions of rows.
+constexpr std::int64_t kMostEmptyIntervalsInARow = 1000;
+constexpr std::int64_t kMostEmptyIntervals = 100'000;
 
 class CountRowWriter {
 public:
@@ -56,7 +57,8 @@ public:
         write_(text_);
     }
 
-    void writeTimes(const RecordCounts& counts, const TimeGrid& grid)
+    /// Returns whether it has left out empty intervals.
+    bool writeTimes(const RecordCounts& counts, const TimeGrid& grid)
     {
         format_.fit("TIME", englishTime(0).size());
         format_.fit("RECORDS", std::to_string(counts.totals.records).size());
@@ -65,17 +67,24 @@ public:
         beginTable("timestamp,time,records,bytes");
 
         std::optional<std::int64_t> next;
+        std::int64_t emptyRows = 0;
+        bool hasLeftOut = false;
         for (const TimeCell& cell : counts.byTime) {
             const std::int64_t start = grid.startOf(cell.first);
-            const bool listsEmptyOnes = next && (start - *next) / grid.widthMs <= kMostEmptyIntervals;
-            for (std::int64_t empty = listsEmptyOnes ? *next : start; empty < start && left_ > 0;
-                 empty += grid.widthMs) {
-                addTimeRow(empty, {.records = 0});
+            const std::int64_t emptyOnes = (start - next.value_or(start)) / grid.widthMs;
+            if (emptyOnes <= std::min(kMostEmptyIntervalsInARow, kMostEmptyIntervals - emptyRows)) {
+                emptyRows += emptyOnes;
+                for (std::int64_t before = emptyOnes; before > 0; --before) {
+                    addTimeRow(start - before * grid.widthMs, {.records = 0});
+                }
+            } else if (left_ > 0) {
+                hasLeftOut = true;
             }
             addTimeRow(start, cell);
             next = start + grid.widthMs;
         }
         write_(text_);
+        return hasLeftOut;
     }
 
 private:
@@ -121,12 +130,12 @@ private:
         row_.text(fmt::format("{:.1f} %", 100.0 * static_cast<double>(value.records) / static_cast<double>(total)));
         if (!row_.forPeople()) {
             appendPayloadJson(row_.value(), bytes, form);
-        } else if (bytes) {
+        } else if (bytes && !bytes->empty()) {
             std::string& cell = row_.value();
             appendPayloadText(cell, bytes, form);
             cell += rest;
         } else {
-            row_.text(row_.say(TR("(none)"))).tone(Tone::Dim);
+            row_.text(row_.say(bytes ? TR("(empty)") : TR("(none)"))).tone(Tone::Dim);
         }
         value.isCut ? row_.boolean(true) : row_.absent();
         endRow();
@@ -175,15 +184,16 @@ std::span<const Column> countColumns(const CountedBy& by)
     return std::holds_alternative<TimeGrid>(by) ? std::span<const Column>(kColumnsOfTimeCounts) : kColumnsOfValueCounts;
 }
 
-void writeCountRows(const RecordCounts& counts, const CountedBy& by, RowFormat format, const CountLook& look,
+Text writeCountRows(const RecordCounts& counts, const CountedBy& by, RowFormat format, const CountLook& look,
                     const std::function<bool(std::string_view)>& write)
 {
     CountRowWriter writer(std::move(format), look, write);
-    if (const TimeGrid* const grid = std::get_if<TimeGrid>(&by)) {
-        writer.writeTimes(counts, *grid);
-    } else {
-        writer.writeValues(counts, std::get<CountedField>(by));
+    if (const CountedField* const field = std::get_if<CountedField>(&by)) {
+        writer.writeValues(counts, *field);
+        return {};
     }
+    const bool hasLeftOut = writer.writeTimes(counts, std::get<TimeGrid>(by));
+    return hasLeftOut ? sentence(TR("Long runs of intervals without records are not listed.")) : Text();
 }
 
 } // namespace core

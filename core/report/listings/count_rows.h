@@ -16,7 +16,8 @@ struct CountLook {
 };
 
 /// Gives `write` the heading and the rows, in pieces, until it returns false.
-void writeCountRows(const RecordCounts& counts, const CountedBy& by, RowFormat format, const CountLook& look,
+/// Returns a note if it has left out intervals.
+Text writeCountRows(const RecordCounts& counts, const CountedBy& by, RowFormat format, const CountLook& look,
                     const std::function<bool(std::string_view)>& write);
 
 } // namespace core

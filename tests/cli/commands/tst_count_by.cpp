@@ -4,6 +4,7 @@
 #include <QTest>
 
 #include <filesystem>
+#include <fstream>
 #include <map>
 
 #include "tests/cli/cli_run.h"
@@ -143,6 +144,24 @@ private Q_SLOTS:
         QCOMPARE(countsIn(partition.path(), "x.s"), (CountOfValue{{"b", 2}, {"c", 1}, {"null", 8}}));
     }
 
+    void textInBracketsIsNoArray()
+    {
+        const PartitionOfValues partition({R"([{"s":"[x]"},{"s":"\\"}])"});
+        QCOMPARE(countsIn(partition.path(), "s"), (CountOfValue{{"[x]", 1}, {"\\", 1}}));
+    }
+
+    void aFieldIsDecodedWithItsSchema()
+    {
+        // Schema 1 in Confluent's framing, and then 7 or 8 as Avro writes an int.
+        using namespace std::string_literals;
+        const PartitionOfValues partition({"\0\0\0\0\1\x0e"s, "\0\0\0\0\1\x10"s, "\0\0\0\0\1\x0e"s});
+        const std::string schema = partition.path() + ".avsc";
+        std::ofstream(schema) << R"({"type":"record","name":"Order","fields":[{"name":"id","type":"int"}]})";
+
+        QCOMPARE(countsIn(partition.path(), "id", {"--schema", schema}), (CountOfValue{{"7", 2}, {"8", 1}}));
+        QVERIFY(runCountBy(partition.path(), "id").err.find("3 records could not be decoded") != std::string::npos);
+    }
+
     void valuesAreNamedOnlyOnRequest()
     {
         const PartitionOfValues partition({R"({"s":"=secret"})", R"({"s":"=secret"})", R"({"s":"\u001bc"})"});
@@ -177,8 +196,9 @@ private Q_SLOTS:
     void refusesWhatItCannotCount()
     {
         for (const auto& [name, more] :
-             {std::pair("time", Words()), std::pair("time:0s", Words()), std::pair("", Words()),
-              std::pair("key", Words{"--count"}), std::pair("key", Words{"--payload", "raw"})}) {
+             {std::pair("time", Words()), std::pair("time:0s", Words()), std::pair("time:-5m", Words()),
+              std::pair("", Words()), std::pair("key", Words{"--count"}),
+              std::pair("key", Words{"--payload", "raw"})}) {
             const test::CliRun run = runCountBy(trafficData(), name, more);
             QVERIFY2(run.exitCode != 0 && run.out.empty() && run.err.find("--count-by") != std::string::npos, name);
         }

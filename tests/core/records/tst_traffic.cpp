@@ -91,7 +91,7 @@ private Q_SLOTS:
                                                        return number == 105 ? time + kOneYear : time;
                                                    }).files());
         const core::Traffic indexed = core::trafficByIndexes(list, {}).value().traffic;
-        const core::Traffic walked = core::trafficByHeaders(list, {}).value();
+        const core::Traffic walked = core::trafficByHeaders(list, /*hidesDeleted=*/true, {}).value();
 
         // A batch of ten records may be spread over the pause.
         for (const core::Traffic* const traffic : {&indexed, &walked}) {
@@ -108,7 +108,7 @@ private Q_SLOTS:
         const core::RecordList list = listOfOrders(ordersWithOutage([](int number, std::int64_t time) {
                                                        return number == 2405 ? kNoon + 500 : time;
                                                    }).files());
-        const core::Traffic walked = core::trafficByHeaders(list, {}).value();
+        const core::Traffic walked = core::trafficByHeaders(list, /*hidesDeleted=*/true, {}).value();
         const core::BarGrid bars{{.origin = kNoon, .widthMs = kOneSecond}, 2};
         const auto decodedBars = [&](const core::PieceChoice& choice) {
             const core::Traffic decoded = core::decodeTraffic(list, {}, walked, choice, bars, {}).value();
@@ -128,6 +128,28 @@ private Q_SLOTS:
         QCOMPARE(again.pieces, (std::vector<std::size_t>{0, 4}));
     }
 
+    void decodedBarsAreExactAmongManyRecords()
+    {
+        // So many records share cells, and those on both sides of the bars must not.
+        test::PartitionBuilder partition;
+        test::SegmentBuilder& segment = partition.segment();
+        for (int number = 0; number < 300'000;) {
+            test::BuiltBatch batch;
+            for (; batch.records.size() < 1000; ++number) {
+                batch.records.push_back({.timestamp = kNoon + std::int64_t{number} * 10});
+            }
+            segment.batch(batch);
+        }
+        const core::RecordList list = listOfOrders(partition.files());
+        const core::Traffic walked = core::trafficByHeaders(list, /*hidesDeleted=*/true, {}).value();
+        const core::BarGrid bars{{.origin = kNoon + 101'005, .widthMs = 1}, 10};
+
+        const core::PieceChoice all = core::choosePieces(walked.pieces, bars.times(), Reach::All);
+        const core::Traffic decoded = core::decodeTraffic(list, {}, walked, all, bars, {}).value();
+        QVERIFY(!core::barsOf(decoded.cells, bars, core::TrafficMeasure::Records).splitsCell);
+        QCOMPARE(recordsBetween(decoded, kNoon + 101'005, kNoon + 101'015), 1.0);
+    }
+
     void damageAndMissingOffsetsAreNoPause()
     {
         const test::PartitionBuilder partition =
@@ -137,7 +159,7 @@ private Q_SLOTS:
         test::ByteVector& log = files.at(partition.path(1500, ".log"));
         std::fill(log.begin() + std::ssize(log) / 5, log.begin() + std::ssize(log) / 5 * 4, std::byte{0});
 
-        const core::Traffic walked = core::trafficByHeaders(listOfOrders(files), {}).value();
+        const core::Traffic walked = core::trafficByHeaders(listOfOrders(files), /*hidesDeleted=*/true, {}).value();
         QVERIFY(walked.pauses.empty());
         QCOMPARE(walked.holes.size(), 2U);
         const auto missing = std::ranges::find(walked.holes, false, &core::TrafficHole::isCorrupt);
@@ -156,7 +178,7 @@ private Q_SLOTS:
             const std::ptrdiff_t batchBytes = std::ssize(log) / 50;
             std::copy_n(log.begin() + copiedBatch * batchBytes, 2 * batchBytes, log.begin() + 20 * batchBytes);
 
-            const core::Traffic walked = core::trafficByHeaders(listOfOrders(files), {}).value();
+            const core::Traffic walked = core::trafficByHeaders(listOfOrders(files), /*hidesDeleted=*/true, {}).value();
             QCOMPARE(walked.holes.size(), 1U);
             QVERIFY(walked.holes.front().isCorrupt);
             QCOMPARE(walked.holes.front().times, (core::TimeSpan{kNoon + 699 * kOneSecond, kNoon + 720 * kOneSecond}));

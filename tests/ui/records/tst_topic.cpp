@@ -2,6 +2,7 @@
 
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QPushButton>
 #include <QScrollBar>
 #include <QtTest>
 

@@ -3,6 +3,8 @@
 #include <QComboBox>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QPushButton>
+#include <QTreeView>
 #include <QtTest>
 
 #include "tests/support/sent_records.h"
@@ -128,7 +130,7 @@ private Q_SLOTS:
     void aRecordThatIsDatedAheadDoesNotSqueezeTheRest()
     {
         TrafficPage page("ahead");
-        QVERIFY(page.scene().scale.range().span() < 2 * 3'600'000U); // its records take 50 minutes
+        QVERIFY(page.scene().scale.range().span() < 7'200'000U); // its records take 50 minutes
         QVERIFY(page.scene().pauses.empty());
         QVERIFY(page.child<QPushButton>(u"timeline.traffic.zoom"_s)->text().endsWith(u" of 365 d"));
     }
@@ -157,11 +159,11 @@ private Q_SLOTS:
 
         page.click(page.graph().viewport(), {page.pointAt(pause.first).x(), page.graph().height() - 12});
         QVERIFY2(page.notice().contains(u"Its last line is server.log, line "), qPrintable(page.notice()));
+        QVERIFY(page.notice().contains(u"8 h ahead of UTC"));
 
-        // The group goes ahead again at once, and the mark has both.
+        // The group then catches up at once, which is no event.
         const core::TrafficEvent jump = page.event(EventKind::GroupJump);
         page.click(page.graph().viewport(), {page.pointAt(jump.time).x(), page.graph().height() - 12});
-        page.choose(ui::TrafficWords::event(jump));
         QVERIFY(page.notice().contains(u"it committed offset"));
         QCOMPARE(page.offset(), jump.record.value().offset.value);
     }
@@ -181,6 +183,21 @@ private Q_SLOTS:
         QCOMPARE(std::ranges::count(events, EventKind::Crash, &core::TrafficEvent::kind), 0);
         QCOMPARE(std::ranges::count(events, EventKind::Start, &core::TrafficEvent::kind), 1);
         QVERIFY(page.event(EventKind::Start).isZoneAssumed);
+    }
+
+    void aLogThatBreaksOffBetweenItsFilesProvesNoCrash()
+    {
+        TrafficPage page("orders", [](const QString& data) {
+            for (const auto& [name, minute] :
+                 {std::pair(u"server.log.2027-01-09-21"_s, "21:54"), std::pair(u"server.log"_s, "21:56")}) {
+                QFile log(data + u"/../"_s + name);
+                QVERIFY(log.open(QIODevice::WriteOnly));
+                log.write("[2027-01-09 MINUTE:30,200] INFO starting (kafka.server.KafkaServer)\n"
+                          "[2027-01-09 MINUTE:32,000] INFO [KafkaServer id=1] started (kafka.server.KafkaServer)\n"_qba
+                              .replace("MINUTE", minute));
+            }
+        });
+        QCOMPARE(core::english(page.event(EventKind::Crash).title), std::string("Broker 1 stopped logging"));
     }
 
     void aLoggedTruncationIsMarkedForItsOwnTopic()
@@ -272,6 +289,7 @@ private Q_SLOTS:
 
         page.press(Qt::Key_2, Qt::AltModifier);
         QVERIFY(page.graph().isVisible() && !page.child<ui::TimelineCanvas>()->isVisible());
+        QVERIFY(page.child<QWidget>(u"fields.switch"_s)->isVisible());
         const auto own =
             thoseWhere(test::recordsSentTo("orders"), [](const auto& each) { return each.partition == 1; });
         QCOMPARE(page.scene().all.bars.ofAll, barsOfSent(own, page.scene().grid));
