@@ -33633,11 +33633,11 @@
     </message>
     <message>
         <source>Broker %1 stopped logging</source>
-        <translation>Broker %1 停止输出日志</translation>
+        <translation>broker %1 停止输出日志</translation>
     </message>
     <message>
         <source>The broker stopped logging</source>
-        <translation>Broker 停止输出日志</translation>
+        <translation>broker 停止输出日志</translation>
     </message>
     <message>
         <source>It logged no shutdown before it was launched again at %1.</source>
