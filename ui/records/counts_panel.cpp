@@ -72,6 +72,7 @@ CountsPanel::CountsPanel(const ViewContext& context, QWidget* parent)
     table_->setItemDelegateForColumn(CountsModel::Bar, new ShareBarDelegate(table_));
     table_->setWidths({0, 10, 11, 7, 14});
     table_->setOptionalColumns({CountsModel::Bar}, 12);
+    note_->setObjectName(QStringLiteral("counts.note"));
     note_->setWrapping(kMostCountsNoteLines);
     layColumn(this, {header_, {table_, 1}, layRow(nullptr, {note_}, {kSectionMargin, 3, kSectionMargin, 3})});
     setFocusProxy(table_);

@@ -371,6 +371,14 @@ private Q_SLOTS:
         page.click(page.child<QPushButton>(u"log.resume"_s));
         QCOMPARE(partitions(), u"0 1 2 1 0 2"_s);
 
+        page.click(page.child<QWidget>(u"fields.switch"_s)->findChildren<QAbstractButton*>().at(1));
+        const auto countsAreOld = [&page] {
+            return page.child<ui::ElidedLabel>(u"counts.note"_s)->text().startsWith(u"The log has grown.");
+        };
+        QVERIFY(!countsAreOld());
+        append(1, 10, 5, 1);
+        QTRY_VERIFY(countsAreOld());
+
         page.showTopic("refunds");
         QVERIFY(!page.document().isFollowing());
         QCOMPARE(page.view().model().listing().sortColumn, -1);

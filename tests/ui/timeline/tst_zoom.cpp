@@ -92,7 +92,7 @@ private Q_SLOTS:
     void theWheelPassesAllLevelsAndKeepsTheDamage()
     {
         Zoomer z;
-        for (const Qt::Key axis : {Qt::Key_1, Qt::Key_2, Qt::Key_3}) {
+        for (const Qt::Key axis : {Qt::Key_1, Qt::Key_3}) { // by time, the traffic graph takes its place
             z.press(axis, Qt::AltModifier);
             std::vector<Level> passed;
             for (int notch = 0; notch < 40 && (passed.empty() || passed.back() != Level::Batch); ++notch) {
