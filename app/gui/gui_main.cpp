@@ -93,7 +93,9 @@ void readBrokerOptions(const QCommandLineParser& parser, Options& options)
 void applyBrokerOptions(const Options& options, ui::Workspace& workspace)
 {
     ui::Document& document = workspace.document();
-    document.setGivenSettings(options.settings);
+    if (!options.settings.files.empty()) { // otherwise the case keeps those that it has
+        document.setGivenSettings(options.settings);
+    }
     document.setStatedSource(options.source);
     ui::ScopeRecords::of(document).setSchemaFiles(options.schemas);
     // Opening recalls the version that was chosen last time, so the option has to follow it.
@@ -167,7 +169,7 @@ void readSelection(const QString& typed, Options& options)
     const QString what = typed.section(u'=', 0, 0);
     const QString where = typed.section(u'=', 1);
     const std::int64_t number = core::parseTypedNumber(where.toStdString()).value_or(-1);
-    const ui::GoTarget target = ui::parseGo(where, /*localZone=*/false);
+    const ui::GoTarget target = ui::parseGo(where, core::ShownZone());
 
     if (what == u"offset" && number >= 0) {
         options.screenshot.select = ui::GoTarget{ui::GoTarget::Kind::Offset, number};

@@ -1,6 +1,6 @@
 #include "core/base/minute_text.h"
 
-#include <cstring>
+#include "core/base/shown_zone.h"
 
 namespace core {
 
@@ -14,10 +14,7 @@ std::optional<DateAndMinute> dateAndMinuteOf(std::optional<TimestampMs> time, Ro
 
     // Cutting the seconds off the text rounds down, so rounding up first adds just under a minute.
     const std::int64_t ms = rounding == Rounding::Up ? time->value + kMinuteMs - 1 : time->value;
-    const std::string text = englishTime(ms);
-    const std::size_t space = text.find(' ');
-    return DateAndMinute{.date = arg::name(text.substr(0, space)),
-                         .minute = arg::name(text.substr(space + 1, std::strlen("12:13")))};
+    return DateAndMinute{.date = arg::timePart(TimePart::Date, ms), .minute = arg::timePart(TimePart::Minute, ms)};
 }
 
 } // namespace core

@@ -1,5 +1,5 @@
 #pragma once
-// A time in UTC to the minute, as the arguments of a sentence.
+// A time to the minute, as the arguments of a sentence.
 
 #include <optional>
 
@@ -12,6 +12,8 @@ enum class Rounding : std::uint8_t { Down, Up };
 struct DateAndMinute {
     TextArg date;   // "2026-12-28"
     TextArg minute; // "12:13"
+
+    bool isOnDayOf(const DateAndMinute& other) const { return english(date) == english(other.date); }
 };
 
 /// Returns nothing for a timestamp that is no plausible date. Kafka writes -1 for "no timestamp", and producers can set

@@ -8,6 +8,7 @@
 
 #include "core/base/clock.h"
 #include "core/base/escape.h"
+#include "core/base/shown_zone.h"
 #include "core/base/stray_text.h"
 
 namespace core {
@@ -269,7 +270,7 @@ std::string english(const TextArg& arg)
     case TextArg::Kind::Size:
         return fmt::format("{} {}", arg.number, arg.number == 1 ? "byte" : "bytes");
     case TextArg::Kind::Time:
-        return englishTime(arg.number);
+        return arg.text.empty() ? englishTime(arg.number) : timeText(arg, {});
     case TextArg::Kind::Duration:
         return englishDuration(arg.number);
     case TextArg::Kind::Hex32:

@@ -39,6 +39,16 @@
     </message>
 </context>
 <context>
+    <name>ui::CaseSaving</name>
+    <message numerus="yes">
+        <source>%Ln pin(s) show record contents.</source>
+        <translation>
+            <numerusform>%Ln pin shows record contents.</numerusform>
+            <numerusform>%Ln pins show record contents.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::Change</name>
     <message numerus="yes">
         <source>Restore %Ln file(s) of %1?</source>

@@ -15697,7 +15697,7 @@
     </message>
     <message>
         <source>Ticket number to show in the report</source>
-        <translation>报告中显示的工单号</translation>
+        <translation>报告中显示的工单</translation>
     </message>
     <message>
         <source>Note to show below the verdict</source>
@@ -20428,22 +20428,6 @@
         <translation>KRaft 节点重放到其 Kafka 版本不认识的元数据消息类型时会退出。该消息由更新的版本写入，或已损坏。</translation>
     </message>
     <message>
-        <source>%1 between %2 and %4 UTC</source>
-        <translation>%1 %2 至 %4（UTC）</translation>
-    </message>
-    <message>
-        <source>between %1 %2 and %3 %4 UTC</source>
-        <translation>%1 %2 至 %3 %4（UTC）</translation>
-    </message>
-    <message>
-        <source>after %1 %2 UTC</source>
-        <translation>%1 %2（UTC）之后</translation>
-    </message>
-    <message>
-        <source>before %1 %2 UTC</source>
-        <translation>%1 %2（UTC）之前</translation>
-    </message>
-    <message>
         <source>After this plan, a replica still lacks %1.</source>
         <translation>执行此方案后，仍有副本缺少 %1。</translation>
     </message>
@@ -24808,10 +24792,6 @@
         <translation>%1的时间</translation>
     </message>
     <message>
-        <source>local time</source>
-        <translation>本地时间</translation>
-    </message>
-    <message>
         <source>up to %1 %2</source>
         <translation>截至 %1（%2）</translation>
     </message>
@@ -29092,10 +29072,6 @@
         <translation>偏移量 %1 的索引项现在指向物理位置 %2，而不是 %3。</translation>
     </message>
     <message>
-        <source>between %1 and %2 UTC</source>
-        <translation>%1 至 %2 UTC 之间</translation>
-    </message>
-    <message>
         <source>%1 is an earlier archive of the same broker, so it is only compared.</source>
         <translation>%1 是同一 broker 较早的归档，因此仅用于比较。</translation>
     </message>
@@ -33212,10 +33188,6 @@
         <translation>有风险</translation>
     </message>
     <message>
-        <source>Written (UTC)</source>
-        <translation>写入时间（UTC）</translation>
-    </message>
-    <message>
         <source>Not yet read by</source>
         <translation>尚未读取的组</translation>
     </message>
@@ -33666,6 +33638,74 @@
     <message>
         <source>Long runs of intervals without records are not listed.</source>
         <translation>连续多个没有消息的时间段未列出。</translation>
+    </message>
+    <message>
+        <source>Written (%1)</source>
+        <translation>写入时间（%1）</translation>
+    </message>
+    <message>
+        <source>%1 between %2 and %4 %5</source>
+        <translation>%1 %2 至 %4（%5）</translation>
+    </message>
+    <message>
+        <source>between %1 %2 and %3 %4 %5</source>
+        <translation>%1 %2 至 %3 %4（%5）</translation>
+    </message>
+    <message>
+        <source>after %1 %2 %3</source>
+        <translation>%1 %2（%3）之后</translation>
+    </message>
+    <message>
+        <source>before %1 %2 %3</source>
+        <translation>%1 %2（%3）之前</translation>
+    </message>
+    <message>
+        <source>between %1 and %2 %3</source>
+        <translation>%1 至 %2 %3 之间</translation>
+    </message>
+    <message>
+        <source>%1 Times in the picture are in %2.</source>
+        <translation>%1图中时间的时区为 %2。</translation>
+    </message>
+    <message>
+        <source>it has more than a million values</source>
+        <translation>其中的值超过一百万个</translation>
+    </message>
+    <message>
+        <source>it is damaged or incomplete at position %1</source>
+        <translation>它在物理位置 %1 处损坏或不完整</translation>
+    </message>
+    <message>
+        <source>it is not a case that Seglens saved</source>
+        <translation>它不是 Seglens 保存的案例</translation>
+    </message>
+    <message>
+        <source>it has format version %1, which needs a newer Seglens</source>
+        <translation>它的格式版本为 %1，需要更新的 Seglens</translation>
+    </message>
+    <message>
+        <source>it is larger than %1</source>
+        <translation>它大于 %1</translation>
+    </message>
+    <message>
+        <source>it names no files</source>
+        <translation>它没有列出任何文件</translation>
+    </message>
+    <message>
+        <source>it names more than %1 files</source>
+        <translation>它列出的文件超过 %1 个</translation>
+    </message>
+    <message>
+        <source>it has more than %1 pins</source>
+        <translation>它的固定项超过 %1 个</translation>
+    </message>
+    <message>
+        <source>one of its pins is not as Seglens saves them</source>
+        <translation>其中一个固定项不是 Seglens 保存的形式</translation>
+    </message>
+    <message>
+        <source>it has a text of more than %1 characters</source>
+        <translation>其中一段文本超过 %1 个字符</translation>
     </message>
 </context>
 <context>
@@ -34514,6 +34554,14 @@
         <source>Close</source>
         <translation>关闭</translation>
     </message>
+    <message>
+        <source>Sa&amp;ve Case…</source>
+        <translation>保存案例(&amp;V)…</translation>
+    </message>
+    <message>
+        <source>&amp;Other…</source>
+        <translation>其他(&amp;O)…</translation>
+    </message>
 </context>
 <context>
     <name>ui::AnswerPane</name>
@@ -34556,6 +34604,13 @@
     <message>
         <source>Close this message</source>
         <translation>关闭此提示</translation>
+    </message>
+</context>
+<context>
+    <name>ui::BatchIndexes</name>
+    <message>
+        <source>Listing batches of segment %1</source>
+        <translation>正在列出日志段 %1 的批次</translation>
     </message>
 </context>
 <context>
@@ -35022,6 +35077,90 @@
     <message>
         <source>Broker %1</source>
         <translation>broker %1</translation>
+    </message>
+</context>
+<context>
+    <name>ui::CaseOpening</name>
+    <message>
+        <source>Open a Saved Case</source>
+        <translation>打开已保存的案例</translation>
+    </message>
+    <message>
+        <source>Opening the saved case</source>
+        <translation>正在打开已保存的案例</translation>
+    </message>
+    <message>
+        <source>Can&apos;t open %1: %2.</source>
+        <translation>无法打开 %1：%2。</translation>
+    </message>
+    <message>
+        <source>Where is %1?
+
+The saved case holds none of the files that it is about. This one is not at %2.</source>
+        <translation>%1 在哪里？
+
+已保存的案例不包含它所涉及的文件。在 %2 没有找到这一项。</translation>
+    </message>
+    <message>
+        <source>Choose a F&amp;older…</source>
+        <translation>选择文件夹(&amp;O)…</translation>
+    </message>
+    <message>
+        <source>Choose a &amp;File…</source>
+        <translation>选择文件(&amp;F)…</translation>
+    </message>
+    <message>
+        <source>&amp;Leave Out</source>
+        <translation>不包含(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Where is %1?</source>
+        <translation>%1 在哪里？</translation>
+    </message>
+    <message>
+        <source>The saved case names files outside its folder. Open them?
+
+%1</source>
+        <translation>已保存的案例列出了其文件夹之外的文件。要打开它们吗？
+
+%1</translation>
+    </message>
+    <message>
+        <source>&amp;Open</source>
+        <translation>打开(&amp;O)</translation>
+    </message>
+</context>
+<context>
+    <name>ui::CaseSaving</name>
+    <message>
+        <source>Saving the case</source>
+        <translation>正在保存案例</translation>
+    </message>
+    <message>
+        <source>Save Case</source>
+        <translation>保存案例</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln pin(s) show record contents.</source>
+        <translation>
+            <numerusform>有 %Ln 个固定项显示了消息内容。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Whoever gets the saved case can read those keys, values and headers.</source>
+        <translation>拿到已保存案例的人都能看到这些键、值和消息头。</translation>
+    </message>
+    <message>
+        <source>&amp;Leave Out</source>
+        <translation>不包含(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;Include</source>
+        <translation>包含(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Seglens case (*.seglens)</source>
+        <translation>Seglens 案例 (*.seglens)</translation>
     </message>
 </context>
 <context>
@@ -35529,10 +35668,6 @@
     <message>
         <source>Checking records</source>
         <translation>正在检查消息</translation>
-    </message>
-    <message>
-        <source>Listing batches of segment %1</source>
-        <translation>正在列出日志段 %1 的批次</translation>
     </message>
     <message>
         <source>not a Kafka file</source>
@@ -40211,6 +40346,14 @@ Uses Qt %1.</source>
         <source>Only %1</source>
         <translation>仅 %1</translation>
     </message>
+    <message>
+        <source>Time &amp;zone</source>
+        <translation>时区(&amp;Z)</translation>
+    </message>
+    <message>
+        <source>The command line writes its times in UTC.</source>
+        <translation>命令行写出的时间使用 UTC。</translation>
+    </message>
 </context>
 <context>
     <name>ui::ReportPreview</name>
@@ -42582,6 +42725,73 @@ Uses Qt %1.</source>
     <message>
         <source>Jobs</source>
         <translation>任务</translation>
+    </message>
+</context>
+<context>
+    <name>ui::WindowWork</name>
+    <message>
+        <source>Your work on this case is kept only until you close it: %1.</source>
+        <translation>你在此案例上的工作只能保留到关闭为止：%1。</translation>
+    </message>
+    <message>
+        <source>Time Zone</source>
+        <translation>时区</translation>
+    </message>
+    <message>
+        <source>&amp;Time zone of this case and its reports</source>
+        <translation>此案例及其报告的时区(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Your earlier work on this case cannot be read: %1.</source>
+        <translation>无法读取你之前在此案例上的工作：%1。</translation>
+    </message>
+    <message>
+        <source>Forget It…</source>
+        <translation>清除…</translation>
+    </message>
+    <message>
+        <source>These files are of another cluster than the saved case, so they were opened without its pins, settings and note.</source>
+        <translation>这些文件与已保存的案例不属于同一个集群，因此打开时没有带上它的固定项、配置和备注。</translation>
+    </message>
+    <message>
+        <source>Added to this case earlier, but no longer there: %1</source>
+        <translation>之前添加到此案例，但现在已不存在：%1</translation>
+    </message>
+    <message>
+        <source>Opened with the settings and files that were added: %1</source>
+        <translation>已连同添加过的配置和文件一起打开：%1</translation>
+    </message>
+    <message>
+        <source>Opened with the files that were added: %1</source>
+        <translation>已连同添加过的文件一起打开：%1</translation>
+    </message>
+    <message>
+        <source>Opened with the settings that were entered for this case.</source>
+        <translation>已使用为此案例输入的配置打开。</translation>
+    </message>
+    <message>
+        <source>Open Without Them</source>
+        <translation>不带这些重新打开</translation>
+    </message>
+    <message>
+        <source>&amp;Forget</source>
+        <translation>清除(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Forget your work on %1?</source>
+        <translation>要清除你在 %1 上的工作吗？</translation>
+    </message>
+    <message>
+        <source>This deletes its pins, ticket, note and settings, and the list of what you added. The case&apos;s files stay as they are.</source>
+        <translation>这会删除它的固定项、工单、备注和配置，以及你添加内容的列表。案例的文件保持不变。</translation>
+    </message>
+    <message>
+        <source>Forget</source>
+        <translation>清除</translation>
+    </message>
+    <message>
+        <source>Your work on %1 could not be deleted.</source>
+        <translation>无法删除你在 %1 上的工作。</translation>
     </message>
 </context>
 <context>

@@ -22,7 +22,7 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
     const core::ParsedBatchFilter parsed = core::parseSearch(text);
     fuzz::require(parsed.meant.empty() || !core::parseSearch(parsed.meant).fault, "a suggested filter is valid");
     for (const core::FilterGuess& guess : parsed.guesses) {
-        const std::string meant = core::refusalOf(guess, text, core::ShownZone::Utc).meant;
+        const std::string meant = core::refusalOf(guess, text, core::ShownZone()).meant;
         const bool isChecked = guess.kind != core::FilterGuess::Kind::OneSense; // that only has another name
         fuzz::require(!isChecked || meant.empty() || !core::parseSearch(meant).fault, "a suggested filter is valid");
     }

@@ -9,6 +9,7 @@
 #include "tests/support/batch_builder.h"
 #include "tests/support/bytes.h"
 #include "tests/support/fixtures.h"
+#include "ui/document/jobs.h"
 #include "ui/document/preferences.h"
 #include "ui/document/recent.h"
 #include "ui/widgets/fonts.h"
@@ -69,7 +70,7 @@ public:
 
     ui::Workspace& workspace() const { return *window->workspace(); }
     ui::Document& document() const { return workspace().document(); }
-    bool isReady() const { return window->workspace() != nullptr && window->isLoaded() && document().jobs().empty(); }
+    bool isReady() const { return window->workspace() != nullptr && window->isLoaded() && ui::Jobs::of(document()).titled().empty(); }
     template <class T>
     T* view(const char* id) const
     {

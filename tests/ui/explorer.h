@@ -9,6 +9,7 @@
 #include "tests/support/partition_builder.h"
 #include "tests/ui/open_menu.h"
 #include "tests/ui/window_bench.h"
+#include "ui/document/jobs.h"
 #include "ui/records/log_view.h"
 #include "ui/records/record_table.h"
 #include "ui/widgets/filter_field.h"
@@ -68,7 +69,10 @@ public:
     {
         int quiet = 0; // painting asks for more rows
         QVERIFY(QTest::qWaitFor(
-            [&] { return (quiet = window().isLoaded() && document().jobs().empty() ? quiet + 1 : 0) > 3; }, 90'000));
+            [&] {
+                return (quiet = window().isLoaded() && ui::Jobs::of(document()).titled().empty() ? quiet + 1 : 0) > 3;
+            },
+            90'000));
     }
     void press(Qt::Key key, Qt::KeyboardModifiers modifiers = {})
     {

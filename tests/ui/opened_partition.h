@@ -8,7 +8,10 @@
 
 #include "tests/support/partition_builder.h"
 #include "ui/document/actions.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
+#include "ui/document/following.h"
+#include "ui/document/jobs.h"
 #include "ui/document/preferences.h"
 #include "ui/document/selection.h"
 #include "ui/document/view.h"
@@ -48,7 +51,7 @@ public:
     ui::ActionRegistry actions;
     ui::Preferences preferences;
     ui::Pages pages;
-    ui::ViewContext context{document, selection, actions, preferences, pages};
+    ui::ViewContext context{document, ui::Jobs::of(document), ui::Checks::of(document), ui::Following::of(document), selection, actions, preferences, pages};
 
 private:
     static QString written(const FileMap& files, const std::string& dir)

@@ -16,6 +16,7 @@
 #include "core/broker/cleanup/retention.h"
 #include "ui/analysis/sheet_parts.h"
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 #include "ui/document/names.h"
 #include "ui/document/preferences.h"
 #include "ui/widgets/fonts.h"
@@ -181,7 +182,7 @@ void SettingsPanel::showProblem(const QString& problem)
 void SettingsPanel::apply(const std::string& name, const QString& text)
 {
     Document& document = context_.document;
-    const GoTarget time = parseGo(text, context_.preferences.zone() == ZoneChoice::Local);
+    const GoTarget time = parseGo(text, shownZone());
 
     // An empty field takes the user's value back, for the time as for a setting.
     core::Settings given = document.givenSettings();
@@ -216,7 +217,7 @@ void SettingsPanel::loadFiles(const QStringList& paths)
     for (const QString& path : paths) {
         files.push_back(encodedName(path));
     }
-    context_.document.run<core::Settings>(
+    context_.jobs.run<core::Settings>(
         this, QStringLiteral("settings"), tr("Reading settings"),
         [files](const core::RunContext&) { return core::readSettingsFiles(files); },
         [this](const core::Result<core::Settings>& result) {

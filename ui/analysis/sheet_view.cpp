@@ -22,6 +22,7 @@
 #include "ui/analysis/sheet_parts.h"
 #include "ui/analysis/sheet_table.h"
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 #include "ui/document/names.h"
 #include "ui/document/preferences.h"
 #include "ui/widgets/answer_line.h"
@@ -229,7 +230,7 @@ void SheetView::setQueryLabel(const QString& label)
 
 void SheetView::readQueryField()
 {
-    const GoTarget typed = parseGo(queryField_->text(), context_.preferences.zone() == ZoneChoice::Local);
+    const GoTarget typed = parseGo(queryField_->text(), shownZone());
     if (typed.kind == GoTarget::Kind::Offset || (acceptsTime_ && typed.kind == GoTarget::Kind::Time) ||
         queryField_->text().trimmed().isEmpty()) {
         if (!acceptsTime_) {
@@ -279,7 +280,7 @@ void SheetView::load()
     stale_ = false;
     loading_ = true;
     slowTimer_.start(kSlowLoadMs);
-    document.run<core::Sheet>(
+    context_.jobs.run<core::Sheet>(
         this, QStringLiteral("sheet"), tr("Analysing"),
         [analyse = work(query)](const core::RunContext& context) -> core::Result<core::Sheet> {
             core::Result<core::Sheet> result = analyse(context);

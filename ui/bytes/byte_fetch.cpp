@@ -6,6 +6,7 @@
 
 #include "core/io/unreadable_pages.h"
 #include "core/storage/segment/damage_parts.h"
+#include "ui/document/batch_indexes.h"
 #include "ui/widgets/words.h"
 
 namespace ui {

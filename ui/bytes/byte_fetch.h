@@ -12,6 +12,7 @@
 #include "core/storage/fields/field_tree.h"
 #include "ui/bytes/hex_cache.h"
 #include "ui/bytes/hex_layout.h"
+#include "ui/document/batch_indexes.h"
 #include "ui/document/selected_unit.h"
 
 namespace ui {

@@ -7,6 +7,9 @@
 #include "ui/bytes/fault_banner.h"
 #include "ui/bytes/match_stepper.h"
 #include "ui/bytes/sector_lane.h"
+#include "ui/document/checks.h"
+#include "ui/document/following.h"
+#include "ui/document/jobs.h"
 #include "ui/document/names.h"
 #include "ui/document/preferences.h"
 #include "ui/document/scope_records.h"
@@ -90,9 +93,9 @@ ByteRowsPage::ByteRowsPage(const ViewContext& context, QWidget* parent)
     // Queued, because the unit may change before the slot above has heard who moved the selection.
     connect(&unit_, &SelectedUnit::changed, this, &ByteRowsPage::followSelection, Qt::QueuedConnection);
     connect(&context.document, &Document::glanceReady, this, &ByteRowsPage::restart);
-    connect(&context.document, &Document::logGrew, this, &ByteRowsPage::restart);
+    connect(&context.following, &Following::logGrew, this, &ByteRowsPage::restart);
     connect(&ScopeRecords::of(context.document), &ScopeRecords::decodingChanged, this, &ByteRowsPage::readAgain);
-    connect(&context.document, &Document::findingsChanged, this, [this] {
+    connect(&context.checks, &Checks::findingsChanged, this, [this] {
         if (auto marks = exactMarks(); marks != marks_) {
             marks_ = std::move(marks);
             readAgain();
@@ -177,7 +180,7 @@ std::multimap<core::Offset, core::Mark> ByteRowsPage::exactMarks() const
 {
     std::multimap<core::Offset, core::Mark> marks;
     const core::PartitionDir* const partition = context_.document.partition();
-    const std::vector<core::Finding>& findings = context_.document.findings();
+    const std::vector<core::Finding>& findings = context_.checks.findings();
     std::set<std::string> withMisplacedBatches;
     for (const core::Finding& finding : findings) {
         if (partition != nullptr && finding.dir == partition->dir && finding.has(core::Trait::Misdirected)) {
@@ -216,7 +219,7 @@ void ByteRowsPage::read()
     request.consumersStop = fault_ && fault_->stopsConsumers ? std::optional(fault_->place) : std::nullopt;
     rows_->setPlaceholder(request.hidesBatches() ? tr("Filtering…") : QString());
 
-    context_.document.run<Rows>(
+    context_.jobs.run<Rows>(
         this, QStringLiteral("rows"), QString(),
         [reader = reader_, request = std::move(request)](const core::RunContext& context) -> core::Result<Rows> {
             ASSIGN_OR_RETURN(core::ByteRows rows, reader->read(request, context));

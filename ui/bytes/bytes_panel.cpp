@@ -8,7 +8,11 @@
 #include "core/records/query/find_query.h"
 #include "ui/bytes/field_rows.h"
 #include "ui/document/actions.h"
+#include "ui/document/batch_indexes.h"
+#include "ui/document/checks.h"
 #include "ui/document/file_marks.h"
+#include "ui/document/following.h"
+#include "ui/document/jobs.h"
 #include "ui/document/log_steps.h"
 #include "ui/document/names.h"
 #include "ui/document/pins.h"
@@ -42,13 +46,13 @@ std::vector<FileMark> marksOfSource(const Document& document, const ByteSource& 
 {
     return source.file == nullptr || source.isStream()
                ? std::vector<FileMark>()
-               : marksIn(document.findings(), source.file->dir, source.file->file);
+               : marksIn(Checks::of(document).findings(), source.file->dir, source.file->file);
 }
 
 /// False while the index of the segment does not have the batch yet.
 bool isListedBatch(Document& document, core::Offset segment, const core::BatchHeader& batch)
 {
-    const std::shared_ptr<const BatchIndex> index = document.batchIndex(segment);
+    const std::shared_ptr<const BatchIndex> index = BatchIndexes::of(document).find(segment);
     return index != nullptr && std::binary_search(index->positions.begin(), index->positions.end(), batch.pos.value);
 }
 
@@ -106,14 +110,14 @@ BytesPanel::BytesPanel(const ViewContext& context, QWidget* parent)
             hex_->setHovered(here ? ByteSpan{place.pos, place.length} : ByteSpan{});
         }
     });
-    connect(&context.document, &Document::batchIndexReady, this, [this](core::Offset segment) {
+    connect(&BatchIndexes::of(context.document), &BatchIndexes::ready, this, [this](core::Offset segment) {
         if (source_.file != nullptr && source_.file->segment == segment) {
             findRanges();
             refreshHeader();
         }
     });
-    connect(&context.document, &Document::findingsChanged, this, &BytesPanel::showMarks);
-    connect(&context.document, &Document::findingsChanged, this, &BytesPanel::showNote);
+    connect(&context.checks, &Checks::findingsChanged, this, &BytesPanel::showMarks);
+    connect(&context.checks, &Checks::findingsChanged, this, &BytesPanel::showNote);
     connect(&Pins::of(context.document), &Pins::changed, this, &BytesPanel::showMarks);
     connect(&ShownMatches::of(context.document), &ShownMatches::changed, this, [this] {
         hits_ = ShownMatches::of(context_.document).count().positions;
@@ -235,7 +239,7 @@ void BytesPanel::setPrefersDecompressed(bool decompressed)
 
 std::shared_ptr<const BatchIndex> BytesPanel::batchIndex() const
 {
-    return source_.file != nullptr && source_.file->segment ? context_.document.batchIndex(*source_.file->segment)
+    return source_.file != nullptr && source_.file->segment ? BatchIndexes::of(context_.document).find(*source_.file->segment)
                                                             : nullptr;
 }
 
@@ -373,7 +377,7 @@ void BytesPanel::showNote()
     } else if (source_.isStream() && cache_.size() == 0) {
         message = tr("Nothing could be decompressed.");
     }
-    const std::vector<FileMark> marks = marksIn(context_.document.findings(), unit.place.dir, unit.place.file);
+    const std::vector<FileMark> marks = marksIn(context_.checks.findings(), unit.place.dir, unit.place.file);
     const FileMark* const marked =
         unit.batch ? markAt(marks, static_cast<std::uint64_t>(unit.batch->pos.value), unit.batch->size)
                    : markAt(marks, unit.place.pos, std::max<std::uint64_t>(unit.place.length, 1));
@@ -444,13 +448,13 @@ void BytesPanel::refreshHeader()
     space_->setChosen(source_.isStream() ? 1 : 0);
     space_->setVisible(unit.isCompressed());
     batchStepper_->setAvailable(steps_->canStepBatch(-1), steps_->canStepBatch(1));
-    problemStepper_->setAvailable(!context_.document.findings().empty(), !context_.document.findings().empty());
+    problemStepper_->setAvailable(!context_.checks.findings().empty(), !context_.checks.findings().empty());
 }
 
 void BytesPanel::fetch(const std::vector<std::uint64_t>& numbers)
 {
     using Read = std::vector<BytePage>;
-    context_.document.run<Read>(
+    context_.jobs.run<Read>(
         this, QStringLiteral("pages"), QString(),
         [source = source_, index = batchIndex(), numbers](const core::RunContext& context) {
             return readPages(source, index, numbers, context);
@@ -474,14 +478,14 @@ void BytesPanel::fetch(const std::vector<std::uint64_t>& numbers)
 
 void BytesPanel::findRanges()
 {
-    if (source_.file == nullptr || context_.document.isFollowing()) { // or each append would rescan the file
+    if (source_.file == nullptr || context_.following.isOn()) { // or each append would rescan the file
         findingRanges_ = false;
         hex_->setRanges({});
         return;
     }
     using Ranges = std::vector<FoundRange>;
     findingRanges_ = true;
-    context_.document.run<Ranges>(
+    context_.jobs.run<Ranges>(
         this, QStringLiteral("ranges"),
         source_.bytes().size() > kListedBytes ? tr("Finding repeated bytes") : QString(),
         [source = source_, index = batchIndex()](const core::RunContext& context) {

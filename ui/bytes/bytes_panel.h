@@ -6,6 +6,7 @@
 #include "ui/bytes/byte_fetch.h"
 #include "ui/bytes/hex_copy.h"
 #include "ui/bytes/hex_view.h"
+#include "ui/document/batch_indexes.h"
 #include "ui/document/selected_unit.h"
 #include "ui/document/view.h"
 #include "ui/widgets/elided_label.h"

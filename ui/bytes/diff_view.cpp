@@ -7,6 +7,7 @@
 
 #include "core/io/path.h"
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 #include "ui/document/names.h"
 #include "ui/widgets/fonts.h"
 #include "ui/widgets/widgets.h"
@@ -131,7 +132,7 @@ void DiffView::read(Arrival arrival, const core::DiffItemId& anchor, const Stret
     };
     const std::size_t count = kSpareDiffItems + static_cast<std::size_t>(pageHeight() / painter_->rowHeight());
     isReading_ = true;
-    document_.run<Read>(
+    Jobs::of(document_).run<Read>(
         this, QStringLiteral("rows"), QString(),
         [shown = shown_, folding = folding_, anchor, count,
          find](const core::RunContext& context) -> core::Result<Read> {

@@ -6,6 +6,7 @@
 
 #include "core/format/values/known_headers.h"
 #include "core/records/query/match_finder.h"
+#include "ui/document/checks.h"
 #include "ui/document/file_marks.h"
 #include "ui/document/record_content.h"
 #include "ui/document/unit_path.h"
@@ -226,7 +227,7 @@ FieldRow internalRow(const RecordContent& record, const InternalText& internal)
 std::optional<Look> faultOfStored(const Unit& unit, const Document& document)
 {
     const core::Field& root = *unit.stored;
-    std::vector<FileMark> marks = marksIn(document.findings(), unit.place.dir, unit.place.file);
+    std::vector<FileMark> marks = marksIn(Checks::of(document).findings(), unit.place.dir, unit.place.file);
     std::erase_if(marks, [](const FileMark& each) { return each.blamesRecord; });
     if (const FileMark* const marked = markAt(marks, root.pos, root.length)) {
         return marked->look;
@@ -316,7 +317,7 @@ std::vector<FieldRow> rowsOfRecord(const Unit& unit, const Document& document)
 
     rows.push_back(payloadRow(record, record.key, inStream));
     rows.push_back(payloadRow(record, record.value, inStream));
-    for (const FileMark& mark : marksIn(document.findings(), unit.place.dir, unit.place.file)) {
+    for (const FileMark& mark : marksIn(Checks::of(document).findings(), unit.place.dir, unit.place.file)) {
         if (mark.blamesRecord && mark.place.offset == unit.place.offset) {
             rows.back().look = mark.look;
         }

@@ -13,6 +13,8 @@
 #include "core/records/query/find_query.h"
 #include "ui/bytes/field_delegate.h"
 #include "ui/bytes/field_note.h"
+#include "ui/document/checks.h"
+#include "ui/document/jobs.h"
 #include "ui/document/names.h"
 #include "ui/document/record_content.h"
 #include "ui/document/scope_records.h"
@@ -97,7 +99,7 @@ FieldsPanel::FieldsPanel(const ViewContext& context, QWidget* parent)
     });
     connect(&unit_, &SelectedUnit::changed, this, &FieldsPanel::follow);
     connect(&unit_, &SelectedUnit::loadingChanged, this, &View::loadedChanged);
-    connect(&context.document, &Document::findingsChanged, this, &FieldsPanel::follow);
+    connect(&context.checks, &Checks::findingsChanged, this, &FieldsPanel::follow);
     connect(&context.pages, &Pages::appliedFilterChanged, this, [this] {
         finder_ = core::MatchFinder(core::parseSearch(context_.pages.appliedFilter()).filter);
         showMatches();
@@ -182,7 +184,7 @@ void FieldsPanel::placeKeyLink()
 void FieldsPanel::showTree()
 {
     const Unit& unit = unit_.unit();
-    std::vector<FileMark> marks = marksIn(context_.document.findings(), unit.place.dir, unit.place.file);
+    std::vector<FileMark> marks = marksIn(context_.checks.findings(), unit.place.dir, unit.place.file);
     // The rows of a record stay while the selection moves about in it and in its batch.
     const bool hasSameTrees = shown_ != nullptr && shown_->stored == unit.stored && shown_->records == unit.records;
     const bool isShown =
@@ -255,7 +257,7 @@ void FieldsPanel::readOutcome()
     }
     readsOutcome_ = true;
     ScopeRecords& records = ScopeRecords::of(context_.document);
-    context_.document.run<Outcome>(
+    context_.jobs.run<Outcome>(
         this, QStringLiteral("outcome"), QString(),
         [hasOutcome, unit, list = records.list(),
          partition = records.partitionOf(unit.place.dir)](const core::RunContext& context) -> core::Result<Outcome> {

@@ -3,6 +3,7 @@
 #include <QCoreApplication>
 #include <QStringList>
 
+#include "ui/document/jobs.h"
 #include "ui/widgets/payload_text.h"
 #include "ui/widgets/widgets.h"
 #include "ui/widgets/words.h"
@@ -37,7 +38,7 @@ void copyBytes(const ViewContext& context, QObject* owner, const ByteSource& sou
 void useBytes(const ViewContext& context, QObject* owner, const ByteSource& source, const ByteSpan& span, CopyForm form,
               const std::function<void(const QString&)>& use)
 {
-    context.document.run<QString>(
+    context.jobs.run<QString>(
         owner, QStringLiteral("copy"), QCoreApplication::translate("ui::BytesPanel", "Copying bytes"),
         [source, span, form](const core::RunContext&) -> core::Result<QString> {
             ASSIGN_OR_RETURN(const core::Bytes bytes, source.read({span.from, std::min(span.length, kMostCopied)}));

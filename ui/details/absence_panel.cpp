@@ -19,6 +19,7 @@
 #include "core/remedy/steps/disks/rescue_steps.h"
 #include "core/remedy/steps/range_cause.h"
 #include "core/storage/internal_topics/cluster_state.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
 #include "ui/document/failing_disk.h"
 #include "ui/document/health_words.h"
@@ -205,7 +206,7 @@ std::vector<Testimony> allTestimony(const core::AccountRange& range, const Docum
     for (const core::Witness& witness : range.witnesses) {
         all.push_back(testimonyOf(witness, range));
     }
-    addSequenceJumps(all, range, document.findings());
+    addSequenceJumps(all, range, Checks::of(document).findings());
 
     // Retention deletes segments from the start of the log, so it cannot explain a gap behind a segment that remains.
     const core::PartitionDir* const partition = document.partition();
@@ -281,9 +282,10 @@ Section wayBackSection(const ViewContext& context, const core::AccountRange& ran
     section.add(AbsenceText::tr("How to get them back"), SectionLine::Style::Subheading);
     section.add(isLoss ? openQuestionLine(document) : QString());
     if (known) {
-        const core::Repair fix = core::fixesOf(document.assessment().get()).fixOf(*known->fix);
+        const core::Repair fix = core::fixesOf(context.checks.assessment().get()).fixOf(*known->fix);
         section.add(advice.isEmpty() ? localized(fix.how) : advice);
-    } else if (range.state == core::OffsetState::Missing && std::ranges::any_of(document.findings(), mayBeHeldOpen)) {
+    } else if (range.state == core::OffsetState::Missing &&
+               std::ranges::any_of(context.checks.findings(), mayBeHeldOpen)) {
         section.add(localized(core::fixByRescue()));
     } else {
         section.add(advice.isEmpty() || isLoss
@@ -303,7 +305,7 @@ Section wayBackSection(const ViewContext& context, const core::AccountRange& ran
 void askForReplica(const ViewContext& context)
 {
     const Document& document = context.document;
-    const SharedAssessment checked = document.assessment();
+    const SharedAssessment checked = context.checks.assessment();
     const bool isWritable = document.isOnDisk() && !document.isLive() && !isOnFailingDisk(document);
     if (isWritable && checked && !core::partitionsNeedingReplica(*checked).empty()) {
         context.pages.planFix();
@@ -336,7 +338,7 @@ AbsencePanel::AbsencePanel(const ViewContext& context, QWidget* parent, Qt::Orie
     soon->setSingleShot(true);
     connect(soon, &QTimer::timeout, this, &AbsencePanel::refresh);
     connect(&ShownAccount::of(context.document), &ShownAccount::changed, soon, qOverload<>(&QTimer::start));
-    connect(&context.document, &Document::assessed, soon, qOverload<>(&QTimer::start));
+    connect(&context.checks, &Checks::assessed, soon, qOverload<>(&QTimer::start));
     onEvent(this, {QEvent::Show}, [this] { refresh(); });
     afterRestyle(this, [this] { refresh(); });
 }
@@ -364,8 +366,8 @@ void AbsencePanel::refresh()
     }
 
     const std::optional<core::RangeCause> known =
-        core::causeOtherThanLoss(context_.document.findings(), context_.document.verdict().incidents,
-                                 core::fixesOf(context_.document.assessment().get()), *account, *range);
+        core::causeOtherThanLoss(context_.checks.findings(), context_.checks.verdict().incidents,
+                                 core::fixesOf(context_.checks.assessment().get()), *account, *range);
     const Section witnesses = witnessSection(allTestimony(*range, context_.document));
     const Section back = wayBackSection(context_, *range, advice_, known);
     Section fate;

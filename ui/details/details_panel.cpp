@@ -7,6 +7,7 @@
 #include <QEvent>
 
 #include "core/records/query/inspect.h"
+#include "ui/document/jobs.h"
 #include "ui/document/preferences.h"
 #include "ui/document/selected_unit.h"
 #include "ui/widgets/fonts.h"
@@ -69,7 +70,7 @@ void DetailsPanel::inspect()
     const Selection place = selected_.unit().place;
     inspecting_ = true;
 
-    context_.document.run<Values>(
+    context_.jobs.run<Values>(
         this, QStringLiteral("inspect"), QString(),
         [unit = selected_.unit()](const core::RunContext&) -> core::Result<Values> {
             // No file is selected, or it could not be read.

@@ -4,6 +4,7 @@
 
 #include "core/diagnosis/check_case/replica_part.h"
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 
 namespace ui {
 
@@ -49,7 +50,7 @@ void CaseCheck::start()
 
     const Glance& glance = document_.glance();
     const CaseReading work{glance.opened.directory, glance.root, map_, pass_.subject, pass_.options, pass_.inbox};
-    document_.run<SharedAssessment>(
+    Jobs::of(document_).run<SharedAssessment>(
         this, slotOfCaseCheck(), Document::tr("Checking partitions"),
         [work, pass = pass_](const core::RunContext& context) {
             return finishReading(pass, readCase(work, context), context);
@@ -110,13 +111,13 @@ void CaseCheck::advise()
         }
         emit advised();
     };
-    document_.run<SharedAssessment>(this, slotOfCaseCheck(), titleOfAdvising(*assessment_),
-                                    std::bind_front(adviseAfter, pass_, assessment_), adopt);
+    Jobs::of(document_).run<SharedAssessment>(this, slotOfCaseCheck(), titleOfAdvising(*assessment_),
+                                              std::bind_front(adviseAfter, pass_, assessment_), adopt);
 }
 
 void CaseCheck::forget()
 {
-    document_.stop(this, slotOfCaseCheck().name);
+    Jobs::of(document_).stop(this, slotOfCaseCheck().name);
     inboxTimer_.stop();
     state_ = CheckState::Idle;
     pass_ = {};

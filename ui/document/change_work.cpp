@@ -12,6 +12,7 @@
 #include "core/storage/input/log_dir_set.h"
 #include "ui/document/document.h"
 #include "ui/document/failing_disk.h"
+#include "ui/document/jobs.h"
 #include "ui/document/names.h"
 #include "ui/document/preferences.h"
 #include "ui/widgets/fonts.h"
@@ -147,7 +148,7 @@ void endChange(Document& document, ChangeEnd how, const core::ChangeRecord& chan
         return;
     }
     static quint64 number = 0; // one job never stops another that writes
-    document.run<core::ChangeRecord>(
+    Jobs::of(document).run<core::ChangeRecord>(
         &document, {QStringLiteral("write.%1").arg(++number), JobSlot::Writing},
         how == ChangeEnd::Undo ? ChangeText::tr("Restoring files") : ChangeText::tr("Resuming a change"),
         [how, journal = change.journal, backupRoot](const core::RunContext& context) {

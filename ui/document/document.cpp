@@ -1,8 +1,6 @@
 #include "ui/document/document.h"
 
-#include <QCoreApplication>
 #include <QFileInfo>
-#include <QPointer>
 
 #include <algorithm>
 #include <chrono>
@@ -16,13 +14,15 @@
 #include "core/io/shared_listings.h"
 #include "core/io/unreadable_pages.h"
 #include "core/storage/open/open_input.h"
+#include "ui/document/batch_indexes.h"
 #include "ui/document/case_check.h"
 #include "ui/document/change_work.h"
+#include "ui/document/checks.h"
 #include "ui/document/demo.h"
-#include "ui/document/job_titles.h"
+#include "ui/document/following.h"
+#include "ui/document/jobs.h"
+#include "ui/document/kept_work.h"
 #include "ui/document/names.h"
-#include "ui/document/replica_check.h"
-#include "ui/jobs/job_list.h"
 #include "ui/widgets/words.h"
 
 namespace ui {
@@ -30,8 +30,6 @@ namespace ui {
 namespace {
 
 constexpr int kChangeIntervalMs = 2'000;
-constexpr int kBatchIndexCacheKib = 64 * 1024;
-constexpr std::uint64_t kMostIndexedBytes = std::uint64_t{1} << 32;
 
 /// The data of all paths as one input. The case is made from it later, since the first page must not wait for that.
 core::Result<core::Opened> openData(const std::vector<std::string>& paths, Glance& glance,
@@ -98,6 +96,7 @@ core::Result<std::shared_ptr<const Glance>> glanceAt(const std::vector<std::stri
         const auto own = member.directory.get() == &directory ? glance->root : core::readRoot(*member.directory);
         glance->cleanShutdowns.push_back(own && own.value()->known ? std::optional(own.value()->cleanMarker)
                                                                    : std::nullopt);
+        glance->identityOfRoots ^= own ? core::identityOfFiles(own.value()->files) : 0;
     }
     if (glance->opened.what == core::Opened::What::LogDir) {
         ASSIGN_OR_RETURN(auto listing, core::listLogDir(directory, context));
@@ -193,7 +192,6 @@ Document::Document(const QStringList& paths, QObject* parent)
     : QObject(parent)
     , path_(paths.value(0))
     , paths_(paths)
-    , batchIndexes_(kBatchIndexCacheKib)
     , starts_(new Starts(*this))
 {
     begin();
@@ -203,7 +201,6 @@ Document::Document(LogDirAfter after, QString title, QObject* parent)
     : QObject(parent)
     , path_(std::move(title))
     , after_(std::move(after))
-    , batchIndexes_(kBatchIndexCacheKib)
     , starts_(new Starts(*this))
 {
     begin();
@@ -213,10 +210,12 @@ void Document::begin()
 {
     core::forgetUnreadablePages(); // the mount may be back since the path was last open
     checkCache_ = std::make_shared<core::CheckCache>();
-    jobList_ = new JobList(this);
-    connectChecks();
-    connect(starts_, &Starts::predicted, this, &Document::refreshVerdict);
-    connect(starts_, &Starts::contextChanged, this, &Document::checkCaseIfDue);
+    work_ = new KeptWork(*this);
+    jobs_ = new Jobs(checkCache_->summaries(), this);
+    checks_ = new Checks(*this);
+    following_ = new Following(*this);
+    batchIndexes_ = new BatchIndexes(*this);
+
     changeTimer_.setInterval(kChangeIntervalMs);
     connect(&changeTimer_, &QTimer::timeout, this, &Document::lookForChanges);
     startGlance();
@@ -251,24 +250,6 @@ bool Document::isLive() const
     return hasGlance() && !isPrediction() && glance_->root->lock == core::LockState::Held;
 }
 
-bool Document::isWriting() const
-{
-    return std::ranges::any_of(slots_, [](const auto& slot) { return slot.second == JobSlot::Writing; });
-}
-
-bool Document::hasUnstopped(JobSlot::Life life) const
-{
-    return std::ranges::any_of(slots_, [life](const auto& slot) {
-        const auto& [job, itsLife] = slot;
-        return itsLife == life && !job->isStopping();
-    });
-}
-
-std::shared_ptr<core::SegmentSummaries> Document::summaries() const
-{
-    return checkCache_->summaries();
-}
-
 void Document::reload()
 {
     checkCache_->clear();
@@ -293,9 +274,7 @@ void Document::reloadAfterChange(const std::vector<std::string>& dirs)
         checkCache_->forget(partition()->dir);
     }
 
-    // Without a list of the changed dirs, anything can have changed.
-    unchangedProblems_ = dirs.empty() ? std::vector<CaseProblem>() : caseProblems();
-    dropChangedProblems(unchangedProblems_, dirs);
+    checks_->keepProblemsOutside(dirs);
 
     ++generation_;
     written_ = written_ || !dirs.empty();
@@ -305,7 +284,7 @@ void Document::reloadAfterChange(const std::vector<std::string>& dirs)
 
 void Document::reloadJournals()
 {
-    unchangedProblems_ = caseProblems();
+    checks_->keepProblems();
     ++generation_;
     forgetCase();
     startGlance();
@@ -314,7 +293,7 @@ void Document::reloadJournals()
 void Document::setStage(Stage stage)
 {
     stage_ = stage;
-    refreshVerdict();
+    checks_->refreshVerdict();
     emit stageChanged();
 }
 
@@ -326,9 +305,9 @@ void Document::fail(const core::Error& error)
     const bool namesPath = error.code == core::Errc::Io && args.size() == 2 && localized(args[0]) == shownName(path_);
     failure_ = tr("Can't open %1: %2.").arg(shownName(path_), namesPath ? localized(args[1]) : localized(message));
     openingError_ = error;
-    replicaCheck_->forget(); // its findings describe files that can no longer be read
+    checks_->forgetReplica(); // its findings describe files that can no longer be read
     setStage(Stage::Failed);
-    emit findingsChanged();
+    emit checks_->findingsChanged();
 }
 
 void Document::failUnlessResults(const core::Error& error, const std::vector<std::string>& paths)
@@ -337,11 +316,20 @@ void Document::failUnlessResults(const core::Error& error, const std::vector<std
         fail(error);
         return;
     }
-    run<SharedResults>(this, QStringLiteral("glance"), tr("Opening"), std::bind_front(mergeIfResults, paths),
-                       [this, error](const core::Result<SharedResults>& merged) {
-                           mergedResults_ = merged ? merged.value() : nullptr;
-                           fail(merged ? error : merged.error());
-                       });
+    using Merged = std::pair<SharedResults, RecalledWork>;
+    jobs_->run<Merged>(
+        this, QStringLiteral("glance"), tr("Opening"),
+        [paths, recall = work_->recallRequest()](const core::RunContext& context) -> core::Result<Merged> {
+            ASSIGN_OR_RETURN(const SharedResults results, mergeIfResults(paths, context));
+            return Merged(results, results != nullptr ? recallWork(recall, nullptr) : RecalledWork());
+        },
+        [this, error](const core::Result<Merged>& merged) {
+            mergedResults_ = merged ? merged.value().first : nullptr;
+            if (mergedResults_ != nullptr && !work_->isRecalled()) {
+                work_->adopt(merged.value().second);
+            }
+            fail(merged ? error : merged.error());
+        });
 }
 
 std::optional<core::Opened> Document::openedArchive() const
@@ -350,27 +338,11 @@ std::optional<core::Opened> Document::openedArchive() const
     return inArchive ? std::optional(glance_->opened) : std::nullopt;
 }
 
-void Document::stop(JobSlot::Life life)
-{
-    for (const auto& [job, itsLife] : std::as_const(slots_)) {
-        if (itsLife == life) {
-            job->stop();
-        }
-    }
-}
-
-void Document::stop(const QObject* receiver, const QString& slot)
-{
-    if (JobHandle* const job = slots_.value(slotKey(receiver, slot)).first) {
-        job->stop();
-    }
-}
-
 void Document::startGlance(std::optional<core::Opened> known)
 {
-    stop(JobSlot::WhileShown);
+    jobs_->stop(JobSlot::WhileShown);
     changeTimer_.stop();
-    replicaCheck_->abandon();
+    checks_->abandonReplica();
     mergedResults_.reset();
     setStage(Stage::Opening);
     Whereto asked;
@@ -385,22 +357,27 @@ void Document::startGlance(std::optional<core::Opened> known)
         asked.place = encodedName(*place_);
     }
     const std::string backups = backupRoot_ ? backupRoot_() : std::string();
-    using Found = std::pair<Whereto, std::shared_ptr<const Glance>>;
-    run<Found>(
+    const std::optional<RecallRequest> recall =
+        work_->isRecalled() ? std::nullopt : std::optional(work_->recallRequest());
+    using Found = std::tuple<Whereto, std::shared_ptr<const Glance>, std::optional<RecalledWork>>;
+    jobs_->run<Found>(
         this, QStringLiteral("glance"), tr("Opening"),
         [asked, before = known || mapped_ == generation_ ? glance_ : nullptr, known,
          follows = written_ && mapped_ != generation_, shown = place_ == place() ? pathOnDisk(*this) : std::string(),
-         backups](const core::RunContext& context) -> core::Result<Found> {
+         backups, recall](const core::RunContext& context) -> core::Result<Found> {
             const Whereto now = follows ? afterChanges(asked, shown, backups) : asked;
-            const auto glance = glanceAt(now.paths, now.place, known, before.get(), context);
-            return glance ? core::Result<Found>(Found(now, glance.value())) : glance.error();
+            ASSIGN_OR_RETURN(const auto glance, glanceAt(now.paths, now.place, known, before.get(), context));
+            return Found(now, glance, recall ? std::optional(recallWork(*recall, glance.get())) : std::nullopt);
         },
         [this, asked](const core::Result<Found>& result) {
             if (!result) {
                 failUnlessResults(result.error(), asked.paths);
                 return;
             }
-            const auto& [now, glance] = result.value();
+            const auto& [now, glance, recalled] = result.value();
+            if (recalled && takeRecalled(*recalled)) {
+                return;
+            }
             if (now.paths != asked.paths) {
                 givenPartition_ = isAsGiven() ? std::nullopt : givenPartition_;
                 std::ranges::transform(now.paths, paths_.begin(), decodedName);
@@ -413,30 +390,40 @@ void Document::startGlance(std::optional<core::Opened> known)
         });
 }
 
+/// True if files were added to the case earlier, so that it is now opened again with them.
+bool Document::takeRecalled(const RecalledWork& recalled)
+{
+    const QStringList all = work_->adopt(recalled);
+    if (all == paths_) {
+        return false;
+    }
+    paths_ = all;
+    startGlance();
+    return true;
+}
+
 void Document::adoptGlance(std::shared_ptr<const Glance> glance)
 {
-    glance_ = std::move(glance);
+    const bool isFirst = std::exchange(glance_, std::move(glance)) == nullptr;
+    if (isFirst) {
+        work_->dropOutdatedSource(glance_->identityOfRoots);
+    }
     givenPartition_ = givenPartition_.value_or(core::selectedPartition(glance_->opened));
-    if (std::exchange(mapped_, generation_) != generation_ || !caseCheck_->fitsGlance()) {
+    if (std::exchange(mapped_, generation_) != generation_ || !checks_->caseCheck().fitsGlance()) {
         forgetCase();
     }
-    if (isLogDir()) {
-        caseCheck_->adoptMap(glance_->map);
-    }
     fitScope();
-    replicaCheck_->forget();
     case_ = isLogDir() ? wholeCase_ : nullptr;
-    batchIndexes_.clear();
-    unreadable_.clear();
+    batchIndexes_->clear();
     changeReported_ = false;
     settings_ = {};
     checkCache_->focusOn(partition());
     stage_ = partition() != nullptr ? Stage::Checking : Stage::Ready;
     starts_->adopt(*glance_);
-    verdict_ = assessment() != nullptr ? assessment()->verdict : core::verdictOf({}, {}, coverage());
+    checks_->adoptGlance();
     emit glanceReady();
-    emit findingsChanged();
-    emit verdictChanged();
+    emit checks_->findingsChanged();
+    emit checks_->verdictChanged();
     emit stageChanged();
     recogniseCase();
     if (!isPrediction()) {
@@ -459,10 +446,10 @@ core::CaseInput Document::input() const
 
 core::StartOptions Document::given() const
 {
-    core::StartOptions given{.kind = starts_->kind(), .settings = given_, .now = now_, .source = source_};
+    core::StartOptions given{.kind = starts_->kind(), .settings = givenSettings(), .now = now(), .source = statedSource()};
     // Files in memory, such as a lesson's, are no copy. Neither are the demo cluster and an exercise.
     const bool isNoCopy = isPrediction() || isInDemoCluster(path_) || isInExercise(path_);
-    if (source_ == core::StartOptions::Source::Auto && isNoCopy) {
+    if (given.source == core::StartOptions::Source::Auto && isNoCopy) {
         given.source = core::StartOptions::Source::Crashed;
     }
     const std::optional<core::Release> chosen = starts_->chosenRelease();
@@ -485,11 +472,11 @@ void Document::recogniseCase()
     if (!isLogDir() && glance_->opened.logDirs != nullptr) {
         around = {core::selectPartition(glance_->opened, {}), glance_->dataPaths};
     }
-    run<Cases>(
+    jobs_->run<Cases>(
         this, QStringLiteral("case"), QString(),
         [inputs = glance_->dataPaths.empty() && !isPrediction() ? std::vector<core::CaseInput>() : std::vector{input()},
          around, isWhole = isLogDir(), isPart = partition() != nullptr && !isLive(), known = wholeCase_,
-         evidence = glance_->evidence, pasted = pastedLog_, backups = backupRoot_ ? backupRoot_() : std::string()](
+         evidence = glance_->evidence, pasted = pastedLog(), backups = backupRoot_ ? backupRoot_() : std::string()](
             const core::RunContext& context) -> core::Result<Cases> {
             const auto open = [&](const std::vector<core::CaseInput>& these) -> SharedCase {
                 core::CaseEvidence all = *evidence;
@@ -519,12 +506,10 @@ void Document::recogniseCase()
                 std::tie(case_, wholeCase_) = result.value();
                 starts_->adopt(case_->assuming({}));
                 adoptCase();
-            } else if (partition() != nullptr) {
-                replicaCheck_->fail(result.error());
-            } else if (result.error().code == core::Errc::Cancelled) {
+            } else if (partition() == nullptr && result.error().code == core::Errc::Cancelled) {
                 recogniseCase(); // the list of partitions cannot do without it
             } else {
-                caseCheck_->fail(result.error());
+                checks_->fail(result.error());
             }
         });
 }
@@ -550,172 +535,33 @@ void Document::adoptCase()
     }
     starts_->settingsChanged();
     emit settingsReady();
-    checkWhatIsShown();
+    checks_->checkWhatIsShown();
 }
 
-void Document::setGivenSettings(core::Settings given)
+void Document::forgetCase()
 {
-    given_ = std::move(given);
-    if (case_ != nullptr && stage_ != Stage::Opening && stage_ != Stage::Failed) {
-        adoptCase();
-    }
-}
-
-void Document::setNow(std::optional<core::TimestampMs> time)
-{
-    if (std::exchange(now_, time) != time) {
-        setGivenSettings(given_);
-    }
-}
-
-void Document::setStatedSource(core::StartOptions::Source source)
-{
-    if (std::exchange(source_, source) != source) {
-        setGivenSettings(given_);
-    }
-}
-
-QString Document::slotKey(const QObject* receiver, const QString& name)
-{
-    return QString::number(reinterpret_cast<quintptr>(receiver), 16) + QLatin1Char('/') + name;
-}
-
-void Document::adopt(QObject* receiver, const JobSlot& slot, JobHandle* job)
-{
-    const QString key = slotKey(receiver, slot.name);
-    if (JobHandle* older = slots_.value(key).first) {
-        older->abandon();
-        older->disconnect(receiver);
-    }
-    slots_.insert(key, {job, slot.life});
-    if (slot.life == JobSlot::WhileShown || slot.life == JobSlot::Lasting) {
-        job->allowGivingUp();
-    }
-    connect(receiver, &QObject::destroyed, job, &JobHandle::stop);
-    connect(job, &JobHandle::finished, job, [this, job, key] {
-        if (slots_.value(key).first == job) {
-            slots_.remove(key);
-        }
-        forget(job);
-    });
-    connect(job, &JobHandle::becameLong, jobList_, [this, job, slot] {
-        if (job->title().isEmpty() && job->isStopping()) { // a newer one has replaced it
-            return;
-        }
-        jobList_->add(job, job->title().isEmpty() ? titleOfSlot(slot.name) : job->title(),
-                      slot.life == JobSlot::Writing);
-    });
-    if (!job->title().isEmpty()) {
-        jobs_.push_back(job);
-        emit jobStarted(job);
-    }
-}
-
-void Document::forget(JobHandle* job)
-{
-    const auto place = std::find(jobs_.begin(), jobs_.end(), job);
-    if (place != jobs_.end()) {
-        jobs_.erase(place);
-        emit jobFinished(job);
-    }
-    job->deleteLater();
-}
-
-void Document::stopAll()
-{
-    for (const JobSlot::Life life : {JobSlot::WhileShown, JobSlot::Lasting, JobSlot::Exporting}) {
-        stop(life);
-    }
-}
-
-std::shared_ptr<const BatchIndex> Document::batchIndex(core::Offset segment)
-{
-    if (const auto* known = batchIndexes_.object(segment.value)) {
-        return *known;
-    }
-    if (partition() == nullptr || unreadable_.contains(segment.value) || partition()->segment(segment) == nullptr) {
-        return nullptr;
-    }
-    const QString slot = QStringLiteral("batches/%1").arg(segment.value);
-    if (slots_.contains(slotKey(this, slot))) {
-        return nullptr; // on its way
-    }
-    const std::shared_ptr<const Glance> glance = glance_;
-    const auto deliver = [self = QPointer<Document>(this), glance, segment](std::shared_ptr<const BatchIndex> part) {
-        // Posted to the application: the document may go while the job still runs.
-        QMetaObject::invokeMethod(qApp, [self, glance, segment, part = std::move(part)] {
-            if (self != nullptr && glance == self->glance_) {
-                self->keepBatchIndex(segment.value, part);
-            }
-        });
-    };
-    run<std::shared_ptr<const BatchIndex>>(
-        this, slot, tr("Listing batches of segment %1").arg(formatSegment(segment.value)),
-        [partition = sharedPartition(), segment,
-         deliver](const core::RunContext& context) -> core::Result<std::shared_ptr<const BatchIndex>> {
-            const core::Segment* found = partition->segment(segment);
-            ASSIGN_OR_RETURN(auto log, core::openFile(*partition, found->log.name));
-            auto index = std::make_shared<BatchIndex>();
-            std::size_t nextPart = 1; // batches: a part is shown at once, then each time it has doubled
-            core::WalkOptions options;
-            options.to = kMostIndexedBytes;
-            const auto summary = core::walkLog(log, options, context, [&](const core::WalkBlock& block) {
-                for (const core::WalkedBatch& batch : block.batches) {
-                    index->positions.push_back(static_cast<std::uint32_t>(batch.header.pos.value));
-                }
-                index->damage.insert(index->damage.end(), block.damage.begin(), block.damage.end());
-                if (index->positions.size() >= nextPart) {
-                    nextPart = index->positions.size() * 2;
-                    deliver(std::make_shared<const BatchIndex>(*index));
-                }
-                return true;
-            });
-            RETURN_IF_ERROR(summary);
-            index->complete = true;
-            return std::shared_ptr<const BatchIndex>(std::move(index));
-        },
-        [this, glance, segment](const core::Result<std::shared_ptr<const BatchIndex>>& result) {
-            if (glance->root != glance_->root) { // other files were opened since, and their views may be waiting
-                batchIndex(segment);
-            } else if (result) {
-                keepBatchIndex(segment.value, result.value());
-            } else if (result.error().code != core::Errc::Cancelled) {
-                unreadable_.insert(segment.value);
-                emit batchIndexReady(segment);
-            }
-        });
-    return nullptr;
-}
-
-void Document::keepBatchIndex(qint64 segment, std::shared_ptr<const BatchIndex> index)
-{
-    const auto kib = static_cast<qsizetype>(
-        (index->positions.size() * sizeof(std::uint32_t) + index->damage.size() * sizeof(core::DamagedRange)) / 1024 +
-        1);
-    // One that is larger than the whole cache is kept too: it is what is looked at.
-    batchIndexes_.insert(segment, new std::shared_ptr<const BatchIndex>(std::move(index)),
-                         std::min<qsizetype>(kib, kBatchIndexCacheKib));
-    emit batchIndexReady(core::Offset{segment});
+    checks_->forgetCase();
+    wholeCase_.reset();
 }
 
 void Document::lookForChanges()
 {
     // A repair, undo or resume of our own is no news.
-    if (!hasGlance() || following_ || changeReported_ || isWriting()) {
+    if (!hasGlance() || following_->isOn() || changeReported_ || jobs_->isWriting()) {
         return;
     }
     const QString slot = QStringLiteral("changes");
-    if (slots_.contains(slotKey(this, slot))) {
+    if (jobs_->isRunning(this, slot)) {
         return; // on a disk that hangs, each further look would cost another thread
     }
-    run<bool>(
+    jobs_->run<bool>(
         this, slot, QString(),
         [glance = glance_](const core::RunContext&) -> core::Result<bool> {
             return glance->partition != nullptr ? hasChanged(*glance->partition)
                                                 : hasRootChanged(*glance->opened.directory, *glance->root);
         },
         [this](const core::Result<bool>& result) {
-            if (result && result.value() && !changeReported_ && !isWriting()) {
+            if (result && result.value() && !changeReported_ && !jobs_->isWriting()) {
                 changeReported_ = true;
                 ++generation_;
                 changeTimer_.stop();

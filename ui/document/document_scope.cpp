@@ -12,7 +12,9 @@
 #include <QFileInfo>
 
 #include "core/storage/open/open_input.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 #include "ui/document/names.h"
 #include "ui/widgets/words.h"
 
@@ -41,7 +43,7 @@ std::vector<CaseReplica> Document::replicasOfPartition() const
 
 ScopeReader Document::scopeReader() const
 {
-    ScopeReader reader{glance_->opened, glance_->map, scope_, caseAssessment(), subject()};
+    ScopeReader reader{glance_->opened, glance_->map, scope_, checks_->caseAssessment(), subject()};
     if (partition() != nullptr) {
         reader.open = {core::selectedPartition(glance_->opened), partition()->dir, sharedPartition()};
     }
@@ -113,7 +115,7 @@ void Document::setScope(Scope scope)
         startGlance(openedArchive());
         return;
     }
-    stop(JobSlot::WhileShown); // the case has been read, so only the pages start anew
+    jobs_->stop(JobSlot::WhileShown); // the case has been read, so only the pages start anew
     fitScope();
     emit glanceReady();
     emit settingsReady();

@@ -4,6 +4,7 @@
 
 #include "core/report/ticket/report_file.h"
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 #include "ui/document/names.h"
 #include "ui/widgets/widgets.h"
 
@@ -12,7 +13,7 @@ namespace ui {
 void exportFile(const ViewContext& context, const QString& file, const QString& title, const FileSource& source,
                 const QString& caveat)
 {
-    context.document.run<core::Done>(
+    context.jobs.run<core::Done>(
         &context.pages, {QStringLiteral("export %1").arg(qHash(file)), JobSlot::Exporting}, title,
         [path = encodedName(file), source,
          glance = context.document.sharedGlance()](const core::RunContext& run) -> core::Status {

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/io/path.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
 
 namespace ui {
@@ -12,11 +13,11 @@ namespace ui {
 bool isOnFailingDisk(const Document& document)
 {
     const auto isReadError = [](const core::Finding& finding) { return finding.has(core::Trait::ReadError); };
-    if (std::ranges::any_of(document.findings(), isReadError)) {
+    if (std::ranges::any_of(Checks::of(document).findings(), isReadError)) {
         return true;
     }
 
-    const SharedAssessment whole = document.caseAssessment();
+    const SharedAssessment whole = Checks::of(document).caseAssessment();
     const CaseReplica* const open = whole != nullptr ? document.openReplica() : nullptr;
     if (open == nullptr) {
         return false;

@@ -1,10 +1,9 @@
 #include "ui/document/go_parse.h"
 
-#include <QDateTime>
 #include <QRegularExpression>
-#include <QTimeZone>
 
 #include "core/base/typed_value.h"
+#include "core/records/query/time_condition.h"
 
 namespace ui {
 
@@ -42,13 +41,12 @@ std::optional<std::int64_t> readDuration(const QString& text)
     return ms;
 }
 
-std::optional<std::int64_t> readTime(const QString& text, bool localZone)
+std::optional<std::int64_t> readTime(const QString& text, const core::ShownZone& zone)
 {
     using Form = core::TypedTime::Form;
     const auto [form, time] = core::parseTypedTime(text.toStdString());
-    if (form == Form::NoZone && localZone) {
-        const QDateTime asUtc = QDateTime::fromMSecsSinceEpoch(time->value, QTimeZone::utc());
-        return QDateTime(asUtc.date(), asUtc.time()).toMSecsSinceEpoch();
+    if (form == Form::NoZone && !zone.isUtc()) {
+        return core::TimeCondition{.from = time->value, .zoneOffsetMs = {}, .zone = zone}.startOnDayOf({}).value;
     }
     return form == Form::Milliseconds ? std::nullopt : core::valueOf(time); // a bare number is an offset
 }
@@ -60,7 +58,7 @@ GoTarget ofNumber(GoTarget::Kind kind, std::optional<std::int64_t> number)
 
 } // namespace
 
-GoTarget parseGo(const QString& typed, bool localZone)
+GoTarget parseGo(const QString& typed, const core::ShownZone& zone)
 {
     const QString text = typed.trimmed();
     if (text.startsWith(QLatin1Char('>'))) {
@@ -79,7 +77,7 @@ GoTarget parseGo(const QString& typed, bool localZone)
         }
         return ofNumber(GoTarget::Kind::ByteBackward, readNumber(rest));
     }
-    if (const auto ms = readTime(text, localZone)) {
+    if (const auto ms = readTime(text, zone)) {
         return {GoTarget::Kind::Time, *ms};
     }
     static const QRegularExpression range(QStringLiteral(R"(^(\d[\d,]*)\s*(?:-|–|\.\.)\s*(\d[\d,]*)$)"));

@@ -5,6 +5,8 @@
 
 #include <cstdint>
 
+#include "core/base/shown_zone.h"
+
 namespace ui {
 
 struct GoTarget {
@@ -26,6 +28,6 @@ struct GoTarget {
 };
 
 /// Times without a zone are in the zone that the window shows.
-GoTarget parseGo(const QString& text, bool localZone);
+GoTarget parseGo(const QString& text, const core::ShownZone& zone);
 
 } // namespace ui

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "ui/document/batch_indexes.h"
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 #include "ui/document/names.h"
 
 namespace ui {
@@ -26,7 +28,7 @@ LogSteps::LogSteps(Document& document, SelectionModel& selection, QObject* paren
     , selection_(selection)
     , unit_(SelectedUnit::of(document, selection))
 {
-    connect(&document_, &Document::batchIndexReady, this, [this](core::Offset segment) {
+    connect(&BatchIndexes::of(document_), &BatchIndexes::ready, this, [this](core::Offset segment) {
         if (waiting_ && waiting_->segment == segment) {
             enterSegment(segment, waiting_->end);
         }
@@ -76,7 +78,7 @@ void LogSteps::selectRow(core::Offset segment, const BatchIndex& index, std::uin
     }
     const std::uint64_t end = startBeside(index, from, 1).value_or(found->log.size);
     using Head = std::optional<core::BatchHeader>;
-    document_.run<Head>(
+    Jobs::of(document_).run<Head>(
         this, QStringLiteral("row"), QString(),
         [shared = document_.sharedPartition(), name = found->log.name, from,
          open = unit_.unit().file](const core::RunContext&) -> core::Result<Head> {
@@ -121,7 +123,7 @@ void LogSteps::stepBatch(int direction)
         return;
     }
     waiting_.reset();
-    const std::shared_ptr<const BatchIndex> index = document_.batchIndex(*segment);
+    const std::shared_ptr<const BatchIndex> index = BatchIndexes::of(document_).find(*segment);
     const Unit& unit = unit_.unit();
     if (!unit.file->isLog()) { // an index file: into the log that it belongs to
         enterSegment(*segment, End::First);
@@ -146,7 +148,7 @@ void LogSteps::stepBatch(int direction)
 
 void LogSteps::enterSegment(core::Offset segment, End end)
 {
-    const std::shared_ptr<const BatchIndex> index = document_.batchIndex(segment);
+    const std::shared_ptr<const BatchIndex> index = BatchIndexes::of(document_).find(segment);
     const auto last = index != nullptr ? startBeside(*index, UINT64_MAX, -1) : std::nullopt;
     const bool known = index != nullptr && (index->complete || (last && end == End::First));
     waiting_ = known ? std::nullopt : std::optional(Waiting{segment, end});
@@ -192,7 +194,7 @@ void LogSteps::selectRecord(std::uint64_t number)
         std::uint64_t length = 0;
         Found what;
     };
-    document_.run<Place>(
+    Jobs::of(document_).run<Place>(
         this, QStringLiteral("record"), QString(),
         [stream = unit.stream, number](const core::RunContext&) -> core::Result<Place> {
             Place place;

@@ -3,6 +3,7 @@
 
 #include <QObject>
 
+#include "ui/document/batch_indexes.h"
 #include "ui/document/selected_unit.h"
 
 namespace ui {

@@ -8,7 +8,9 @@
 #include "core/records/query/search.h"
 #include "core/records/statistics/segment_times.h"
 #include "core/storage/damage/unverified_records.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 #include "ui/document/names.h"
 #include "ui/document/selection.h"
 #include "ui/document/shown_account.h"
@@ -110,8 +112,8 @@ Selection selectionOf(const core::RecordPlace& place, const core::PartitionDir& 
 
 const core::Finding* leadingFinding(const Document& document)
 {
-    const std::vector<core::Incident>& incidents = document.verdict().incidents;
-    return incidents.empty() ? nullptr : &document.findings().at(incidents.front().cause);
+    const std::vector<core::Incident>& incidents = Checks::of(document).verdict().incidents;
+    return incidents.empty() ? nullptr : &Checks::of(document).findings().at(incidents.front().cause);
 }
 
 Navigator::Navigator(Document& document, SelectionModel& selection, QObject* parent)
@@ -292,7 +294,7 @@ void Navigator::lookUp(std::function<core::Result<core::LookupResult>(const core
     const core::AccountRange* const range = wanted && account != nullptr ? account->at(*wanted) : nullptr;
     const bool isCorrupt = range != nullptr && range->state == core::OffsetState::Corrupt;
 
-    document_.run<Selection>(
+    Jobs::of(document_).run<Selection>(
         this, QStringLiteral("look-up"), tr("Looking up"),
         [work = std::move(work), partition = document_.sharedPartition(), wanted,
          isCorrupt](const core::RunContext& context) -> core::Result<Selection> {
@@ -408,21 +410,22 @@ void Navigator::goToMarker(Marker wanted)
 
 void Navigator::goToFinding(const core::Finding& finding, std::size_t place)
 {
-    selection_.select(selectionOf(finding, place, document_.findings()), this);
+    selection_.select(selectionOf(finding, place, Checks::of(document_).findings()), this);
 }
 
 void Navigator::goToStart()
 {
+    const Checks& checks = Checks::of(document_);
     const core::Finding* cause = leadingFinding(document_);
-    for (const core::Incident& incident : document_.verdict().incidents) { // its own comes before its broker's
-        if (const core::Finding& own = document_.findings().at(incident.cause);
+    for (const core::Incident& incident : checks.verdict().incidents) { // its own comes before its broker's
+        if (const core::Finding& own = checks.findings().at(incident.cause);
             core::isProblem(own) && !own.partition().empty()) {
             cause = &own;
             break;
         }
     }
     if (cause != nullptr && core::isProblem(*cause)) {
-        selection_.replace(selectionOf(*cause, 0, document_.findings()), this);
+        selection_.replace(selectionOf(*cause, 0, checks.findings()), this);
         return;
     }
     const core::PartitionDir* partition = document_.partition();

@@ -3,6 +3,7 @@
 #include <QCoreApplication>
 
 #include "core/diagnosis/headlines/source_question.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
 #include "ui/widgets/words.h"
 
@@ -16,7 +17,7 @@ std::shared_ptr<const core::SourceQuestion> openQuestionOf(const Document& docum
     }
 
     // A broker starts with all its partitions, so a question about another partition counts too.
-    for (const SharedAssessment& result : {document.assessment(), document.caseAssessment()}) {
+    for (const SharedAssessment& result : {Checks::of(document).assessment(), Checks::of(document).caseAssessment()}) {
         if (result != nullptr && result->question != nullptr) {
             return result->question;
         }

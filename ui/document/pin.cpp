@@ -1,11 +1,14 @@
 #include "ui/document/pin.h"
 
+#include <QDir>
+#include <QFileInfo>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QRegularExpression>
 
 #include "core/format/file_name.h"
+#include "ui/document/names.h"
 
 namespace ui {
 
@@ -22,8 +25,7 @@ const QMap<Pin::Kind, QString>& storedPinKinds()
     return names;
 }
 
-/// Compressed JSON, because all settings are read whenever one of them is.
-QByteArray packedDrawing(const core::PinDrawing& drawing)
+QJsonObject jsonOfFigures(const core::PinDrawing& drawing)
 {
     QJsonObject all;
     for (const auto& [language, figure] : drawing.figures) {
@@ -40,14 +42,13 @@ QByteArray packedDrawing(const core::PinDrawing& drawing)
                                                             {u"svg"_s, QString::fromStdString(figure.svg)},
                                                             {u"table"_s, table}};
     }
-    return qCompress(QJsonDocument(all).toJson(QJsonDocument::Compact));
+    return all;
 }
 
-core::PinDrawing unpackedDrawing(const QByteArray& packed)
+std::map<std::string, core::PinFigure> figuresOfJson(const QJsonObject& all)
 {
     const auto text = [](const QJsonValue& value) { return value.toString().toStdString(); };
-    const QJsonObject all = QJsonDocument::fromJson(qUncompress(packed)).object();
-    core::PinDrawing drawing;
+    std::map<std::string, core::PinFigure> figures;
     for (const QString& language : all.keys()) {
         const QJsonValue stored = all[language];
         core::PinFigure figure{text(stored[u"kind"]), text(stored[u"subject"]), text(stored[u"svg"])};
@@ -57,9 +58,9 @@ core::PinDrawing unpackedDrawing(const QByteArray& packed)
                 cells.push_back(text(each));
             }
         }
-        drawing.figures.emplace(language.toStdString(), std::move(figure));
+        figures.emplace(language.toStdString(), std::move(figure));
     }
-    return drawing;
+    return figures;
 }
 
 /// The bookmark of a range has its first offset and no bytes. Its last offset is only in the note, "Offsets 0 – 48".
@@ -83,73 +84,113 @@ void adoptBookmarkedRange(Pin& pin)
 
 } // namespace
 
-QVariantMap storedPin(const Pin& pin)
+QString locationOfPins(const QStringList& paths, const core::Directory& directory, const std::string& dir)
+{
+    if (dir.empty()) {
+        return {};
+    }
+    const QString shown = QDir::cleanPath(decodedName(directory.displayPath(dir)));
+    if (shown.startsWith(u'/')) {
+        return shown;
+    }
+
+    // A path in an archive begins with the archive's name. That is one of the paths, or lies in the first.
+    const QString name = shown.section(u'/', 0, 0);
+    const auto archive = std::ranges::find(paths, name, [](const QString& path) { return QFileInfo(path).fileName(); });
+    return QDir::cleanPath(archive != paths.end() ? QString(*archive + shown.sliced(name.size()))
+                                                  : QString(paths.value(0) + u'/' + shown));
+}
+
+QJsonObject jsonOfPin(const Pin& pin)
 {
     const Selection& place = pin.place;
-    QVariantMap stored = {{u"kind"_s, storedPinKinds().value(pin.kind)},
-                          {u"page"_s, pin.page},
-                          {u"dir"_s, place.dir},
-                          {u"file"_s, place.file},
-                          {u"pos"_s, quint64{place.pos}},
-                          {u"length"_s, quint64{place.length}},
-                          {u"decompressed"_s, place.decompressed},
-                          {u"other"_s, pin.comparedWith},
-                          {u"contents"_s, pin.showsContents()},
-                          {u"note"_s, pin.caption},
-                          {u"order"_s, pin.order}};
+    QJsonObject json{{u"kind"_s, storedPinKinds().value(pin.kind)},
+                     {u"location"_s, pin.location},
+                     {u"page"_s, pin.page},
+                     {u"dir"_s, place.dir},
+                     {u"file"_s, place.file},
+                     {u"pos"_s, static_cast<qint64>(place.pos)},
+                     {u"length"_s, static_cast<qint64>(place.length)},
+                     {u"decompressed"_s, place.decompressed},
+                     {u"other"_s, pin.comparedWith},
+                     {u"otherPath"_s, pin.comparedPath},
+                     {u"contents"_s, pin.showsContents()},
+                     {u"note"_s, pin.caption},
+                     {u"order"_s, pin.order},
+                     {u"zone"_s, pin.zone},
+                     {u"figures"_s, jsonOfFigures(pin.drawing)}};
     if (place.batch) {
-        stored[u"batch"_s] = quint64{*place.batch};
+        json[u"batch"] = static_cast<qint64>(*place.batch);
     }
     if (place.offset) {
-        stored[u"offset"_s] = qint64{place.offset->value};
+        json[u"offset"] = qint64{place.offset->value};
     }
     if (pin.end) {
-        stored[u"end"_s] = qint64{pin.end->value};
+        json[u"end"] = qint64{pin.end->value};
     }
     if (pin.pinnedMs) {
-        stored[u"pinned"_s] = qint64{*pin.pinnedMs};
+        json[u"pinned"] = qint64{*pin.pinnedMs};
     }
-    return stored;
+    return json;
 }
 
-QVariantMap storedDrawing(const core::PinDrawing& drawing)
+Pin pinOfJson(const QJsonObject& json)
 {
-    return drawing.showsContents ? QVariantMap() : QVariantMap{{u"drawing"_s, packedDrawing(drawing)}};
-}
+    const auto number = [&json](QStringView name) -> std::optional<std::int64_t> {
+        const qint64 value = json[name].toInteger(-1);
+        return value >= 0 && value < INT64_MAX ? std::optional<std::int64_t>(value) : std::nullopt;
+    };
+    const auto position = [&number](QStringView name) { return static_cast<std::uint64_t>(number(name).value_or(0)); };
 
-Pin pinFromStored(const QVariantMap& stored)
-{
-    Pin pin{.kind = storedPinKinds().key(stored[u"kind"_s].toString(), Pin::Kind::Bytes),
-            .page = stored[u"page"_s].toString(),
-            .place = {.dir = stored[u"dir"_s].toString(),
-                      .file = stored[u"file"_s].toString(),
-                      .pos = stored[u"pos"_s].toULongLong(),
-                      .length = stored[u"length"_s].toULongLong(),
-                      .decompressed = stored[u"decompressed"_s].toBool()},
-            .comparedWith = stored[u"other"_s].toString(),
-            .caption = stored[u"note"_s].toString(),
-            .order = stored[u"order"_s].toLongLong()};
+    Pin pin{.kind = storedPinKinds().key(json[u"kind"].toString(), Pin::Kind::Bytes),
+            .page = json[u"page"].toString(),
+            .place = {.dir = json[u"dir"].toString(),
+                      .file = json[u"file"].toString(),
+                      .pos = position(u"pos"),
+                      .length = position(u"length"),
+                      .decompressed = json[u"decompressed"].toBool()},
+            .comparedWith = json[u"other"].toString(),
+            .comparedPath = json[u"otherPath"].toString(),
+            .caption = json[u"note"].toString(),
+            .location = json[u"location"].toString(),
+            .order = number(u"order").value_or(0),
+            .drawing = {figuresOfJson(json[u"figures"].toObject()), json[u"contents"].toBool(true)},
+            .pinnedMs = number(u"pinned"),
+            .zone = json[u"zone"].toString()};
+
     pin.place.segment = core::parseFileName(pin.place.file.toStdString()).base;
-    if (stored.contains(u"batch"_s)) {
-        pin.place.batch = stored[u"batch"_s].toULongLong();
+    if (number(u"batch")) {
+        pin.place.batch = position(u"batch");
     }
-    if (stored.contains(u"offset"_s)) {
-        pin.place.offset = core::Offset{stored[u"offset"_s].toLongLong()};
+    if (const auto offset = number(u"offset")) {
+        pin.place.offset = core::Offset{*offset};
+        if (const auto end = number(u"end")) {
+            pin.end = core::Offset{std::max(*offset, *end)};
+        }
     }
-    if (stored.contains(u"end"_s) && pin.place.offset) {
-        pin.end = std::max(*pin.place.offset, core::Offset{stored[u"end"_s].toLongLong()});
+    return pin;
+}
+
+Pin pinOfSetting(const QVariantMap& stored)
+{
+    // The settings have numbers and truth values in several types, and the figures as compressed JSON.
+    QJsonObject json = QJsonObject::fromVariantMap(stored);
+    for (const QString& name : {u"pos"_s, u"length"_s, u"batch"_s, u"offset"_s, u"end"_s, u"order"_s, u"pinned"_s}) {
+        json[name] = stored.value(name, -1).toLongLong();
     }
     if (stored.contains(u"drawing"_s)) {
-        pin.drawing = unpackedDrawing(stored[u"drawing"_s].toByteArray());
+        json[u"figures"] = QJsonDocument::fromJson(qUncompress(stored[u"drawing"_s].toByteArray())).object();
     }
-    if (stored.contains(u"pinned"_s)) {
-        pin.pinnedMs = stored[u"pinned"_s].toLongLong();
+
+    Pin pin = pinOfJson(json);
+    if (pin.comparedWith.startsWith(u'/')) {
+        pin.comparedPath = std::exchange(pin.comparedWith, {});
     }
     if (!stored.contains(u"kind"_s)) {
         adoptBookmarkedRange(pin);
     }
 
-    // Only a picture without record contents is stored. The caption of any other can quote them.
+    // Only a picture without record contents was stored. The caption of any other can quote them.
     const bool isAboutBytes = pin.kind == Pin::Kind::Bytes || pin.kind == Pin::Kind::Difference;
     pin.drawing.showsContents = !pin.isDrawn() && stored.value(u"contents"_s, isAboutBytes).toBool();
     return pin;
@@ -164,7 +205,8 @@ core::ReportPin reportedPin(const Pin& pin)
                              .offset = place.offset,
                              .caption = pin.caption.trimmed().toStdString(),
                              .drawing = pin.drawing,
-                             .pinnedMs = pin.pinnedMs};
+                             .pinnedMs = pin.pinnedMs,
+                             .zone = pin.zone.toStdString()};
     if (!place.file.isEmpty()) {
         // Decompressed bytes have no position in the file, so the report names that of their batch.
         reported.pos =

@@ -1,8 +1,10 @@
 #pragma once
-// A place that the user has pinned for the report, and its form in the settings.
+// A place that the user has pinned for the report, and its stored form.
 
+#include <QJsonObject>
 #include <QVariantMap>
 
+#include "core/io/directory.h"
 #include "core/report/ticket/report_pins.h"
 #include "ui/document/selection.h"
 
@@ -15,27 +17,32 @@ struct Pin {
     QString page = {}; // that shows it; empty: any
     Selection place = {};
     std::optional<core::Offset> end = {}; // of a range that begins at the place's offset; exclusive
-    QString comparedWith = {};            // of a difference: a replica of the case, or a path
+    QString comparedWith = {};            // of a difference: a replica of the case,
+    QString comparedPath = {};            // or else any path
     QString caption = {};
 
-    std::string home = {}; // its partition directory, as the document names it; empty: the log directory
-    QString group = {};    // the setting with all pins of that directory
-    QString id = {};       // in that setting
+    QString location = {}; // by locationOfPins()
+    std::string home = {}; // the same as the document names it, in a list of pins
+    QString id = {};
     qint64 order = 0;
 
     core::PinDrawing drawing = {};
     std::optional<std::int64_t> pinnedMs = {};
+    QString zone = {}; // in which its picture shows times
 
     bool isDrawn() const { return !drawing.figures.empty(); }
     bool showsContents() const { return drawing.showsContents; }
 };
 
-/// Without its drawing.
-QVariantMap storedPin(const Pin& pin);
-/// What it adds to a stored pin: nothing if it shows record contents.
-QVariantMap storedDrawing(const core::PinDrawing& drawing);
-/// Also reads the bookmarks of Seglens 0.1 to 0.7, which have only a place and a note.
-Pin pinFromStored(const QVariantMap& stored);
+/// The path of a partition directory, which stays the same when more of the case is opened. In an archive, it begins
+/// with the archive's path. Empty for what lies above the partitions. `paths` are those of the document.
+QString locationOfPins(const QStringList& paths, const core::Directory& directory, const std::string& dir);
+
+/// Without its id and its home.
+QJsonObject jsonOfPin(const Pin& pin);
+Pin pinOfJson(const QJsonObject& json);
+/// As Seglens 0.8 kept it in the settings. The bookmarks of 0.1 to 0.7 have only a place and a note.
+Pin pinOfSetting(const QVariantMap& stored);
 
 core::ReportPin reportedPin(const Pin& pin);
 

@@ -1,55 +1,26 @@
-// Each partition has one setting, named by a hash of its path, which maps ids to stored pins. Every change reads the
-// setting anew and touches one entry, so that two windows do not overwrite each other's pins.
-
 #include "ui/document/pins.h"
 
-#include <QCryptographicHash>
-#include <QDir>
+#include <QHash>
 #include <QUuid>
 
 #include <algorithm>
 #include <tuple>
 
+#include "core/storage/open/open_input.h"
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
+#include "ui/document/kept_work.h"
 #include "ui/document/names.h"
-#include "ui/document/stored_settings.h"
 
 namespace ui {
 
-using namespace Qt::StringLiterals;
-
 namespace {
-
-/// An empty `entry` removes the pin.
-void writePinEntry(const Pin& pin, const QVariantMap& entry)
-{
-    QVariantMap all = storedSettings().value(pin.group).toMap();
-    all.remove(pin.id);
-    if (!entry.isEmpty()) {
-        all.insert(pin.id, entry);
-    }
-    if (all.isEmpty()) {
-        storeSettings({}, {pin.group});
-    } else {
-        storeSettings({{pin.group, all}});
-    }
-}
-
-/// Does nothing if the pin was removed meanwhile.
-void changeStoredPin(const Pin& pin, const QVariantMap& changes)
-{
-    QVariantMap entry = storedSettings().value(pin.group).toMap().value(pin.id).toMap();
-    if (!entry.isEmpty()) {
-        entry.insert(changes);
-        writePinEntry(pin, entry);
-    }
-}
 
 bool isSamePinnedPlace(const Pin& one, const Pin& other)
 {
     const auto key = [](const Pin& pin) {
         const Selection& at = pin.place;
-        return std::tie(pin.kind, pin.end, pin.comparedWith, at.file, at.batch, at.offset);
+        return std::tie(pin.kind, pin.end, pin.comparedWith, pin.comparedPath, at.file, at.batch, at.offset);
     };
     const bool isSameView = one.page == other.page && one.place.pos == other.place.pos;
     return key(one) == key(other) && (one.place.offset || isSameView);
@@ -71,41 +42,22 @@ Pins::Pins(Document& document)
     refresh();
 }
 
-QString Pins::groupOf(const std::string& dir) const
+std::vector<Pin> Pins::listIn(const core::Directory& directory, const std::vector<std::string>& dirs) const
 {
-    const core::Opened& opened = document_.glance().opened;
-    // Files in an archive or in a prediction have no path on disk, so the document's path is put in front.
-    const bool onDisk = opened.archive == nullptr && !document_.isPrediction();
-    const QString path = (onDisk ? QString() : document_.path()) +
-                         QDir::cleanPath(QString::fromStdString(opened.directory->displayPath(dir)));
-    // Every release looks under this name.
-    return u"bookmarks/"_s +
-           QString::fromLatin1(QCryptographicHash::hash(path.toUtf8(), QCryptographicHash::Sha1).toHex());
-}
-
-std::vector<Pin> Pins::list(std::vector<std::string> dirs) const
-{
-    if (!document_.hasGlance()) {
+    const QMap<QString, Pin>& pins = KeptWork::of(document_).get().pins;
+    if (pins.isEmpty()) { // a broker can have 20,000 partitions
         return {};
     }
-    if (dirs.empty()) {
-        dirs = document_.isLogDir() ? document_.glance().partitionDirs : std::vector<std::string>();
-        dirs.push_back(document_.glance().opened.partitionDir);
+    QHash<QString, std::string> homes;
+    for (const std::string& dir : dirs) {
+        homes.insert(locationOfPins(document_.paths(), directory, dir), dir);
     }
 
-    const QVariantMap settings = storedSettings();
     std::vector<Pin> all;
-    for (const std::string& dir : dirs) {
-        const QString group = groupOf(dir);
-        const QVariantMap entries = settings.value(group).toMap();
-        for (auto entry = entries.begin(); entry != entries.end(); ++entry) {
-            Pin& pin = all.emplace_back(pinFromStored(entry.value().toMap()));
-            pin.home = dir;
-            pin.group = group;
-            pin.id = entry.key();
-            if (const auto kept = drawn_.find(QString(group + pin.id)); kept != drawn_.end()) {
-                pin.drawing = *kept;
-            }
+    for (const Pin& pin : pins) {
+        if (const auto home = homes.constFind(pin.location); home != homes.cend()) {
+            all.push_back(pin);
+            all.back().home = *home;
         }
     }
 
@@ -116,15 +68,47 @@ std::vector<Pin> Pins::list(std::vector<std::string> dirs) const
     return all;
 }
 
+std::vector<Pin> Pins::list(const std::vector<std::string>& dirs) const
+{
+    if (!document_.hasGlance()) {
+        return {};
+    }
+    if (dirs.empty() && document_.isLogDir()) {
+        return listOfCase();
+    }
+    const core::Opened& opened = document_.glance().opened;
+    return listIn(*opened.directory, dirs.empty() ? std::vector{opened.partitionDir} : dirs);
+}
+
+std::vector<Pin> Pins::listOfCase() const
+{
+    if (!document_.hasGlance()) {
+        return {};
+    }
+    std::vector<std::string> dirs{""};
+    std::ranges::transform(document_.caseMap().replicas, std::back_inserter(dirs), &CaseReplica::dir);
+    return listIn(*core::selectPartition(document_.glance().opened, {}).directory, dirs);
+}
+
+bool Pins::isOfOpenPlace(const Pin& pin) const
+{
+    const core::Opened& opened = document_.glance().opened;
+    return pin.location == locationOfPins(document_.paths(), *opened.directory, opened.partitionDir);
+}
+
 Pin Pins::add(Pin pin, const PinWork& draw)
 {
-    pin.home = document_.isLogDir() ? encodedName(pin.place.dir) : document_.glance().opened.partitionDir;
-    pin.group = groupOf(pin.home);
+    const core::Opened& opened = document_.glance().opened;
+    pin.home = document_.isLogDir() ? encodedName(pin.place.dir) : opened.partitionDir;
+    pin.location = locationOfPins(document_.paths(), *opened.directory, pin.home);
+    if (pin.comparedWith.startsWith(u'/')) {
+        pin.comparedPath = std::exchange(pin.comparedWith, {});
+    }
     pin.id = QUuid::createUuid().toString(QUuid::Id128);
     pin.pinnedMs = core::RunContext().clock().value;
     pin.order = *pin.pinnedMs; // which also orders the pins of different partitions
     for (const Pin& known : list({pin.home})) {
-        const bool lacksPicture = !known.isDrawn() && !beingDrawn_.contains(known.group + known.id);
+        const bool lacksPicture = !known.isDrawn() && !beingDrawn_.contains(known.id);
         if (lacksPicture && isSamePinnedPlace(known, pin) && known.showsContents() == pin.showsContents()) {
             pin.id = known.id;
             pin.caption = known.caption;
@@ -134,45 +118,52 @@ Pin Pins::add(Pin pin, const PinWork& draw)
         pin.order = std::max(pin.order, known.order + 1);
     }
 
-    writePinEntry(pin, storedPin(pin));
+    KeptWork::of(document_).edit([pin](CaseWork& work) { work.pins.insert(pin.id, pin); });
     startDrawing(pin, draw);
     refresh();
     return pin;
 }
 
+/// Does nothing if the pin was removed meanwhile.
+void Pins::change(const QString& id, const std::function<void(Pin&)>& edit)
+{
+    KeptWork::of(document_).edit([id, edit](CaseWork& work) {
+        if (const auto pin = work.pins.find(id); pin != work.pins.end()) {
+            edit(*pin);
+        }
+    });
+}
+
 void Pins::startDrawing(const Pin& pin, const PinWork& draw)
 {
-    const QString key = pin.group + pin.id;
-    const auto adopt = [this, pin, key](const core::Result<core::PinDrawing>& made) {
-        beingDrawn_.remove(key);
+    const auto adopt = [this, id = pin.id](const core::Result<core::PinDrawing>& made) {
+        beingDrawn_.remove(id);
         if (made) {
-            drawn_.insert(key, made.value());
-            changeStoredPin(pin, storedDrawing(made.value()));
+            change(id, [drawing = made.value()](Pin& drawn) { drawn.drawing = drawing; });
         }
         refresh();
     };
-    beingDrawn_.insert(key);
-    document_.run<core::PinDrawing>(this, {key, JobSlot::Lasting}, tr("Drawing the figure"), draw, adopt);
+    beingDrawn_.insert(pin.id);
+    Jobs::of(document_).run<core::PinDrawing>(this, {pin.id, JobSlot::Lasting}, tr("Drawing the figure"), draw, adopt);
 }
 
 void Pins::setCaption(const Pin& pin, const QString& caption)
 {
-    changeStoredPin(pin, {{u"note"_s, caption}});
+    change(pin.id, [caption](Pin& named) { named.caption = caption; });
 }
 
 void Pins::setOrder(const std::vector<Pin>& pins)
 {
     qint64 order = pins.empty() ? 0 : std::ranges::min_element(pins, {}, &Pin::order)->order;
     for (const Pin& pin : pins) {
-        changeStoredPin(pin, {{u"order"_s, order++}});
+        change(pin.id, [place = order++](Pin& moved) { moved.order = place; });
     }
     refresh();
 }
 
 void Pins::remove(const Pin& pin)
 {
-    writePinEntry(pin, {});
-    drawn_.remove(QString(pin.group + pin.id));
+    KeptWork::of(document_).edit([id = pin.id](CaseWork& work) { work.pins.remove(id); });
     refresh();
 }
 

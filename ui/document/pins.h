@@ -1,8 +1,6 @@
 #pragma once
-// The pins of a document. They are kept in the user's settings, never beside the data. A drawing that must not be
-// stored stays here until the document is closed.
+// The pins of a document, which are a part of the work on its case.
 
-#include <QHash>
 #include <QObject>
 #include <QSet>
 
@@ -22,10 +20,14 @@ public:
     static Pins& of(Document& document);
 
     /// Of these partitions, in the order of their figures. Without any: of the open partition or log directory.
-    std::vector<Pin> list(std::vector<std::string> dirs = {}) const;
+    std::vector<Pin> list(const std::vector<std::string>& dirs = {}) const;
+    /// All of them, also while a partition is open. Their homes are named as in the case's map.
+    std::vector<Pin> listOfCase() const;
     /// In the open partition, for the views that mark them.
     const std::vector<Selection>& places() const { return places_; }
     bool isDrawing() const { return !beingDrawn_.isEmpty(); }
+    /// It was pinned in the open partition, or above the partitions if none is open.
+    bool isOfOpenPlace(const Pin& pin) const;
 
     /// Returns the pin with its id, while the drawing follows. It replaces a pin of the same place that has none.
     Pin add(Pin pin, const PinWork& draw);
@@ -41,12 +43,12 @@ signals:
 
 private:
     explicit Pins(Document& document);
-    QString groupOf(const std::string& dir) const;
+    std::vector<Pin> listIn(const core::Directory& directory, const std::vector<std::string>& dirs) const;
+    void change(const QString& id, const std::function<void(Pin&)>& edit);
     void startDrawing(const Pin& pin, const PinWork& draw);
     void refresh();
 
     Document& document_;
-    QHash<QString, core::PinDrawing> drawn_; // by group and id
     QSet<QString> beingDrawn_;
     std::vector<Selection> places_;
 };

@@ -49,6 +49,13 @@ void Preferences::store(const char* key, const QVariant& value)
     emit changed();
 }
 
+void Preferences::setCaseZone(const QString& name)
+{
+    if (std::exchange(caseZone_, name) != name) {
+        emit changed();
+    }
+}
+
 void Preferences::setTextPercent(int percent)
 {
     set(textPercent_, std::clamp(percent, kLeastTextPercent, kMostTextPercent), "textPercent");

@@ -24,6 +24,8 @@ public:
     QString language() const { return language_; } // "en", "zh_CN"; empty: the system's
     Theme theme() const { return theme_; }
     ZoneChoice zone() const { return zone_; }
+    /// That of the case which the user works on, if it has one of its own. It is kept with the case, and not here.
+    QString caseZone() const { return caseZone_; }
     int textPercent() const { return textPercent_; } // 100 is the system's size
     int bytesPerRow() const { return bytesPerRow_; } // 8, 16, 32; 0: as many as fit
     bool fieldTints() const { return fieldTints_; }  // bytes coloured by field kind
@@ -35,6 +37,7 @@ public:
     void setLanguage(const QString& language) { set(language_, language, "language"); }
     void setTheme(Theme theme) { set(theme_, theme, "theme"); }
     void setZone(ZoneChoice zone) { set(zone_, zone, "zone"); }
+    void setCaseZone(const QString& name);
     void setTextPercent(int percent);
     void setBytesPerRow(int bytes);
     void setFieldTints(bool on) { set(fieldTints_, on, "fieldTints"); }
@@ -63,6 +66,7 @@ private:
     QString language_;
     Theme theme_ = Theme::System;
     ZoneChoice zone_ = ZoneChoice::Utc;
+    QString caseZone_;
     int textPercent_ = 100;
     int bytesPerRow_ = 0;
     bool fieldTints_ = true;

@@ -53,6 +53,7 @@ QList<RecentEntry> load()
         entry.pinned = settings.value(recentKey(i, "pinned")).toBool();
         entry.problem = storedProblem(settings.value(recentKey(i, "problem")).toStringList());
         entry.whereabouts = settings.value(recentKey(i, "whereabouts")).toMap();
+        entry.work = settings.value(recentKey(i, "work")).toString();
         if (!entry.path.isEmpty()) {
             entries.push_back(entry);
         }
@@ -91,7 +92,7 @@ void Recent::keep(QList<RecentEntry> entries)
     std::stable_sort(entries.begin(), entries.end(),
                      [](const RecentEntry& a, const RecentEntry& b) { return a.opened > b.opened; });
     qsizetype loose = 0;
-    entries.removeIf([&](const RecentEntry& entry) { return !entry.pinned && ++loose > kMostEntries; });
+    entries.removeIf([&](const RecentEntry& entry) { return !entry.pinned && entry.work.isEmpty() && ++loose > kMostEntries; });
     QVariantMap settings{{QStringLiteral("recent/size"), static_cast<int>(entries.size())}};
     for (int i = 0; i < entries.size(); ++i) {
         const RecentEntry& entry = entries[i];
@@ -99,6 +100,7 @@ void Recent::keep(QList<RecentEntry> entries)
         settings.insert(recentKey(i, "opened"), entry.opened.toMSecsSinceEpoch());
         settings.insert(recentKey(i, "pinned"), entry.pinned);
         settings.insert(recentKey(i, "whereabouts"), entry.whereabouts);
+        settings.insert(recentKey(i, "work"), entry.work);
         if (const auto& problem = entry.problem) {
             settings.insert(recentKey(i, "problem"),
                             QStringList{QString::fromStdString(problem->id),
@@ -173,6 +175,28 @@ bool Recent::isPinned(const QString& path) const
     return entry != nullptr && entry->pinned;
 }
 
+void Recent::setWork(const QString& path, const QString& key)
+{
+    QList<RecentEntry> entries = load();
+    if (RecentEntry* entry = find(entries, path); entry != nullptr && std::exchange(entry->work, key) != key) {
+        keep(std::move(entries));
+    }
+}
+
+QString Recent::work(const QString& path) const
+{
+    QList<RecentEntry> entries = load();
+    const RecentEntry* entry = find(entries, path);
+    return entry != nullptr ? entry->work : QString();
+}
+
+void Recent::removeWork(const QString& key)
+{
+    QList<RecentEntry> entries = load();
+    entries.removeIf([&](const RecentEntry& entry) { return entry.work == key; });
+    keep(std::move(entries));
+}
+
 void Recent::remove(const QString& path)
 {
     QList<RecentEntry> entries = load();
@@ -183,7 +207,7 @@ void Recent::remove(const QString& path)
 void Recent::clear()
 {
     QList<RecentEntry> entries = load();
-    entries.removeIf([](const RecentEntry& entry) { return !entry.pinned; });
+    entries.removeIf([](const RecentEntry& entry) { return !entry.pinned && entry.work.isEmpty(); });
     keep(std::move(entries));
 }
 

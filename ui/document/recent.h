@@ -1,5 +1,6 @@
 #pragma once
-// What was opened before: at most 20 entries besides the pinned ones, newest first, with the verdict of the last time.
+// What was opened before: at most 20 entries, newest first, with the verdict of the last time. Pinned entries do not
+// count, and neither do those with stored work, which could otherwise never be forgotten.
 
 #include <QDateTime>
 #include <QList>
@@ -20,6 +21,7 @@ struct RecentEntry {
     std::optional<core::Problem> problem = {}; // headline of the last check, if it had a result
     bool missing = false;                      // not kept: looked up when shown
     QVariantMap whereabouts = {};              // where the user left it
+    QString work = {};                         // its key in work_store.h; empty: none is stored
     friend bool operator==(const RecentEntry&, const RecentEntry&) = default;
 };
 
@@ -37,8 +39,12 @@ public:
     QVariantMap whereabouts(const QString& path) const;
     void setPinned(const QString& path, bool pinned);
     bool isPinned(const QString& path) const;
+    void setWork(const QString& path, const QString& key);
+    QString work(const QString& path) const;
     void remove(const QString& path);
-    void clear(); // pinned ones stay
+    /// Removes all entries that share this work.
+    void removeWork(const QString& key);
+    void clear(); // pinned ones and those with work stay
 
 signals:
     void changed();

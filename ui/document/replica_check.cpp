@@ -10,6 +10,7 @@
 #include "core/io/path.h"
 #include "core/remedy/steps/case_fixes.h"
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 
 namespace ui {
 
@@ -91,13 +92,14 @@ void ReplicaCheck::start()
     emit passStarted();
 
     inboxTimer_.start();
-    document_.run<SharedAssessment>(this, QStringLiteral("check"), Document::tr("Checking records"),
-                                    std::bind_front(readOpenReplica, pass_, document_.partition()->dir),
-                                    [this, inbox = pass_.inbox](const core::Result<SharedAssessment>& result) {
-                                        if (inbox == pass_.inbox) { // it is about the files that are shown
-                                            endPass(result);
-                                        }
-                                    });
+    Jobs::of(document_).run<SharedAssessment>(
+        this, QStringLiteral("check"), Document::tr("Checking records"),
+        std::bind_front(readOpenReplica, pass_, document_.partition()->dir),
+        [this, inbox = pass_.inbox](const core::Result<SharedAssessment>& result) {
+            if (inbox == pass_.inbox) { // it is about the files that are shown
+                endPass(result);
+            }
+        });
 }
 
 void ReplicaCheck::takeNews()
@@ -169,8 +171,8 @@ void ReplicaCheck::advise()
         }
         emit advised();
     };
-    document_.run<SharedAssessment>(this, QStringLiteral("check"), titleOfAdvising(*assessment_),
-                                    std::bind_front(adviseAfter, pass_, assessment_), adopt);
+    Jobs::of(document_).run<SharedAssessment>(this, QStringLiteral("check"), titleOfAdvising(*assessment_),
+                                              std::bind_front(adviseAfter, pass_, assessment_), adopt);
 }
 
 void ReplicaCheck::takeAdvice(const SharedAssessment& withSteps)

@@ -1,6 +1,7 @@
 #include "ui/document/scan_words.h"
 
 #include "ui/document/case_check.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/document/replica_check.h"
@@ -22,8 +23,9 @@ QString withUnreadPart(const QString& sentence, const core::PartitionDir& partit
 
 QString ScanWords::notChecked(const Document& document)
 {
+    const Checks& checks = Checks::of(document);
     const std::optional<core::Error>& error =
-        document.isLogDir() ? document.caseCheck().error() : document.replicaCheck().error();
+        document.isLogDir() ? checks.caseCheck().error() : checks.replicaCheck().error();
     if (!error || error->code != core::Errc::Cancelled) {
         return {};
     }
@@ -31,11 +33,11 @@ QString ScanWords::notChecked(const Document& document)
         return partitionsNotChecked(document);
     }
 
-    const std::optional<ScanReach> reach = document.scanReach();
+    const std::optional<ScanReach> reach = checks.scanReach();
     if (!reach) {
         return {};
     }
-    const bool hasReadBatches = document.replicaCheck().assessment() != nullptr;
+    const bool hasReadBatches = checks.replicaCheck().assessment() != nullptr;
     return withUnreadPart(hasReadBatches
                               ? tr("Stopped. All CRCs were checked. Not decoded: offsets from %1 on (%2 of %3).")
                               : tr("Stopped. Not read: offsets from %1 on (%2 of %3)."),
@@ -44,7 +46,7 @@ QString ScanWords::notChecked(const Document& document)
 
 QString ScanWords::partitionsNotChecked(const Document& document)
 {
-    const std::vector<std::string> dirs = document.caseCheck().unreadDirs();
+    const std::vector<std::string> dirs = Checks::of(document).caseCheck().unreadDirs();
     if (dirs.empty()) {
         return {};
     }

@@ -18,7 +18,9 @@
 #include "core/diagnosis/replica_survey/replica_survey.h"
 #include "core/remedy/repair/corrected_log.h"
 #include "core/storage/internal_topics/topic_names.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 #include "ui/document/names.h"
 
 namespace ui {
@@ -128,12 +130,12 @@ ScopeRecords::ScopeRecords(Document& document)
     // settingsReady() also announces that the case is known, and with it the cluster metadata and the schemas. Records
     // that were decoded without them must be decoded again.
     connect(&document, &Document::settingsReady, this, &ScopeRecords::decodingChanged);
-    connect(&document, &Document::findingsChanged, this, [this] { corrected_.reset(); });
-    compared_ = document.caseAssessment();
+    connect(&Checks::of(document), &Checks::findingsChanged, this, [this] { corrected_.reset(); });
+    compared_ = Checks::of(document).caseAssessment();
 
     // The list was made before the check knew which replicas differ, so it may read the worse one of a partition.
-    connect(&document, &Document::verdictChanged, this, [this] {
-        const auto checked = document_.caseAssessment();
+    connect(&Checks::of(document), &Checks::verdictChanged, this, [this] {
+        const auto checked = Checks::of(document_).caseAssessment();
         // `replicas` has only the partitions whose replicas differ. Outside the overview (isLogDir()), there is no
         // choice.
         if (checked == nullptr || checked->replicas.empty() || !document_.isLogDir()) {
@@ -148,14 +150,14 @@ ScopeRecords::ScopeRecords(Document& document)
 
 void ScopeRecords::compareChoices()
 {
-    document_.run<bool>(this, QStringLiteral("replicas"), QString(),
-                        std::bind_front(choosesOthers, document_.scopeReader()),
-                        [this](const core::Result<bool>& others) {
-                            if (others && others.value()) {
-                                glance_.reset(); // list() then makes a new one
-                                emit replicasChanged();
-                            }
-                        });
+    Jobs::of(document_).run<bool>(this, QStringLiteral("replicas"), QString(),
+                                  std::bind_front(choosesOthers, document_.scopeReader()),
+                                  [this](const core::Result<bool>& others) {
+                                      if (others && others.value()) {
+                                          glance_.reset(); // list() then makes a new one
+                                          emit replicasChanged();
+                                      }
+                                  });
 }
 
 const std::shared_ptr<const core::RecordList>& ScopeRecords::list()
@@ -181,7 +183,7 @@ std::shared_ptr<const core::RecordList> ScopeRecords::correctedList()
     }
 
     std::vector<core::Finding> findings;
-    std::ranges::copy_if(document_.findings(), std::back_inserter(findings), core::knowsCorrection);
+    std::ranges::copy_if(Checks::of(document_).findings(), std::back_inserter(findings), core::knowsCorrection);
     const auto open = [stored, findings](std::size_t number,
                                          const core::RunContext& context) -> core::Result<core::RecordList::Shared> {
         const auto listed = stored->open(number, context);

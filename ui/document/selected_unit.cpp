@@ -3,6 +3,9 @@
 #include <algorithm>
 
 #include "core/storage/segment/lookup.h"
+#include "ui/document/batch_indexes.h"
+#include "ui/document/following.h"
+#include "ui/document/jobs.h"
 #include "ui/document/names.h"
 #include "ui/document/record_content.h"
 #include "ui/document/scope_records.h"
@@ -359,7 +362,7 @@ SelectedUnit::SelectedUnit(Document& document, SelectionModel& selection, QObjec
 {
     connect(&selection_, &SelectionModel::changed, this, &SelectedUnit::load);
     connect(&ScopeRecords::of(document), &ScopeRecords::decodingChanged, this, &SelectedUnit::load);
-    connect(&document_, &Document::topicLogsChanged, this, [this] { isFileOutdated_ = true; });
+    connect(&Following::of(document_), &Following::topicLogsChanged, this, [this] { isFileOutdated_ = true; });
     connect(&document_, &Document::glanceReady, this, [this] {
         unit_ = {};
         emit changed();
@@ -412,7 +415,7 @@ void SelectedUnit::load()
     }
     const core::FileName name = core::parseFileName(encodedName(request.place.file));
     if (name.kind == core::FileKind::Log && name.state == core::FileState::Live && name.base) {
-        request.index = document_.batchIndex(*name.base);
+        request.index = BatchIndexes::of(document_).find(*name.base);
     }
     request.limit = mostDecompressed_;
     if (raised_ && raised_->file == request.place.file) {
@@ -422,7 +425,7 @@ void SelectedUnit::load()
         loading_ = true;
         emit loadingChanged();
     }
-    document_.run<Unit>(
+    Jobs::of(document_).run<Unit>(
         this, QStringLiteral("unit"), QString(),
         [request](const core::RunContext& context) { return loadUnit(request, context); },
         [this, schemas = records.schemas(), glance = document_.sharedGlance()](const core::Result<Unit>& result) {

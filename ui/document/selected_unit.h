@@ -10,6 +10,7 @@
 
 #include "core/storage/damage/bit_flip.h"
 #include "core/storage/fields/field_tree.h"
+#include "ui/document/batch_indexes.h"
 #include "ui/document/document.h"
 #include "ui/document/selection.h"
 

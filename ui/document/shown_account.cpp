@@ -13,7 +13,10 @@
 #include "core/diagnosis/offsets/account_text.h"
 #include "core/diagnosis/offsets/listed_account.h"
 #include "core/diagnosis/offsets/make_account.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
+#include "ui/document/following.h"
+#include "ui/document/jobs.h"
 
 namespace ui {
 
@@ -85,8 +88,8 @@ ShownAccount::ShownAccount(Document& document)
         glancing_ = false;
     });
     connect(&document, &Document::settingsReady, this, &ShownAccount::glance);
-    connect(&document, &Document::verdictChanged, this, &ShownAccount::takeChecked);
-    connect(&document, &Document::logGrew, this, &ShownAccount::grow);
+    connect(&Checks::of(document), &Checks::verdictChanged, this, &ShownAccount::takeChecked);
+    connect(&Following::of(document), &Following::logGrew, this, &ShownAccount::grow);
     takeChecked();
     glance();
 }
@@ -103,7 +106,7 @@ void ShownAccount::glance()
     }
 
     glancing_ = true;
-    document_.run<core::Account>(
+    Jobs::of(document_).run<core::Account>(
         this, QStringLiteral("account"), QString(),
         [partition, subject](const core::RunContext& context) -> core::Result<core::Account> {
             core::Account found =
@@ -122,7 +125,7 @@ void ShownAccount::glance()
 
 void ShownAccount::takeChecked()
 {
-    const SharedAssessment checked = document_.partition() != nullptr ? document_.assessment() : nullptr;
+    const SharedAssessment checked = document_.partition() != nullptr ? Checks::of(document_).assessment() : nullptr;
     if (checked == nullptr) {
         return;
     }
@@ -145,7 +148,7 @@ void ShownAccount::takeChecked()
 void ShownAccount::grow()
 {
     const std::optional<core::Offset> end = document_.glance().logEnd;
-    if (account_ == nullptr || !document_.isFollowing() || !end || *end <= account_->end()) {
+    if (account_ == nullptr || !Following::of(document_).isOn() || !end || *end <= account_->end()) {
         return;
     }
     core::Account grown = *account_;

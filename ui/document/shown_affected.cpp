@@ -4,6 +4,7 @@
 
 #include "core/broker/fetch/fetch_effect.h"
 #include "core/diagnosis/offsets/affected_names.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
 #include "ui/widgets/harm_paint.h"
 #include "ui/widgets/words.h"
@@ -131,7 +132,7 @@ ShownAffected::ShownAffected(Document& document)
 
 void ShownAffected::catchUp(const Document& document)
 {
-    const SharedAssessment checked = document.assessment();
+    const SharedAssessment checked = Checks::of(document).assessment();
     if (checked != nullptr && checked == assessment_.lock() && place_ == document.place()) {
         return;
     }

@@ -33,7 +33,7 @@ QString affectedText(const AffectedRange& range);
 class ShownAffected : public QObject {
     Q_OBJECT
 public:
-    /// It is up to date with the document's assessment, so ask anew after Document::verdictChanged().
+    /// It is up to date with the document's assessment, so ask anew after Checks::verdictChanged().
     static const ShownAffected& of(Document& document);
 
     /// Of the open replica, or else of the scope.

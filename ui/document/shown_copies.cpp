@@ -3,7 +3,9 @@
 #include <algorithm>
 
 #include "core/diagnosis/log/corrupt_places.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 
 namespace ui {
 
@@ -58,14 +60,14 @@ ShownCopies::ShownCopies(Document& document)
     , document_(document)
 {
     connect(&document, &Document::glanceReady, this, [this] {
-        document_.stop(this, QStringLiteral("copies"));
+        Jobs::of(document_).stop(this, QStringLiteral("copies"));
         places_.clear();
         copies_.clear();
         running_.reset();
         takeFindings();
         emit changed();
     });
-    connect(&document, &Document::findingsChanged, this, &ShownCopies::takeFindings);
+    connect(&Checks::of(document), &Checks::findingsChanged, this, &ShownCopies::takeFindings);
     takeFindings();
 }
 
@@ -91,7 +93,7 @@ void ShownCopies::takeFindings()
 
     std::vector<core::Finding> findings;
     std::vector<std::pair<std::string, std::uint64_t>> places;
-    for (const core::Finding& finding : document_.findings()) {
+    for (const core::Finding& finding : Checks::of(document_).findings()) {
         if (finding.dir == partition->dir && core::mayHoldMisplacedData(finding)) {
             findings.push_back(finding);
             for (const core::FindingPlace& place : finding.places) {
@@ -111,7 +113,7 @@ void ShownCopies::takeFindings()
 void ShownCopies::search(const std::shared_ptr<Search>& search, Reach reach)
 {
     running_ = search;
-    document_.run<core::Done>(
+    Jobs::of(document_).run<core::Done>(
         this, QStringLiteral("copies"),
         reach == Reach::Headers ? QString() : tr("Looking for the corrupt bytes in other files"),
         [search, reach](const core::RunContext& context) -> core::Status {

@@ -10,6 +10,8 @@
 
 #include "core/records/query/byte_search.h"
 #include "ui/document/document.h"
+#include "ui/document/following.h"
+#include "ui/document/jobs.h"
 #include "ui/document/scope_records.h"
 
 namespace ui {
@@ -68,7 +70,7 @@ void ShownMatches::start(bool showsProgress)
 {
     const core::PartitionDir* const partition = document_.partition();
     const bool isSmall = partition != nullptr && partition->logBytes() <= kAlwaysCountedBytes;
-    const bool isWanted = isSmall || (isFiltered() && !document_.isFollowing()) || sought_ != nullptr;
+    const bool isWanted = isSmall || (isFiltered() && !Following::of(document_).isOn()) || sought_ != nullptr;
 
     inbox_ = std::make_shared<Inbox>();
     core::CountOptions options{.withPlaces = isFiltered() && partition != nullptr, .withTimes = isFiltered()};
@@ -86,7 +88,7 @@ void ShownMatches::start(bool showsProgress)
 
     // A job is started even if no count is wanted, because that stops the one before it.
     state_ = State::Counting;
-    document_.run<core::MatchCount>(
+    Jobs::of(document_).run<core::MatchCount>(
         this, QStringLiteral("count"), isWanted && !isSmall ? tr("Counting matches") : QString(),
         [list = ScopeRecords::of(document_).shownList(), query = query_, files = document_.sharedPartition(),
          sought = sought_, options, isWanted](const core::RunContext& context) -> core::Result<core::MatchCount> {

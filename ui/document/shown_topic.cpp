@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "ui/document/document.h"
+#include "ui/document/following.h"
+#include "ui/document/jobs.h"
 #include "ui/document/names.h"
 #include "ui/document/scope_records.h"
 
@@ -81,12 +83,12 @@ ShownTopic::ShownTopic(Document& document)
     , log_(std::make_shared<const TopicLog>())
 {
     connect(&document, &Document::glanceReady, this, &ShownTopic::forget);
-    connect(&document, &Document::topicLogsChanged, this, [this] {
+    connect(&Following::of(document), &Following::topicLogsChanged, this, [this] {
         if (state_ != State::Outdated) {
             read();
         }
     });
-    connect(&document, &Document::logGrew, this, [this] {
+    connect(&Following::of(document), &Following::logGrew, this, [this] {
         if (state_ == State::Read) {
             read();
         }
@@ -122,7 +124,7 @@ void ShownTopic::read()
     state_ = State::Reading;
 
     using Shared = std::shared_ptr<const TopicLog>;
-    document_.run<Shared>(
+    Jobs::of(document_).run<Shared>(
         this, QStringLiteral("topic"), QString(),
         [list, named](const core::RunContext& context) { return readTopicLog(named, *list, context); },
         [this, asked = log_](const core::Result<Shared>& result) {

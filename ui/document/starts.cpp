@@ -8,8 +8,10 @@
 #include "core/base/release_rules.h"
 #include "core/diagnosis/offsets/partial_copy.h"
 #include "core/storage/input/frozen_dir.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
-#include "ui/document/stored_settings.h"
+#include "ui/document/jobs.h"
+#include "ui/document/kept_work.h"
 #include "ui/widgets/words.h"
 
 namespace ui {
@@ -18,7 +20,6 @@ namespace {
 
 constexpr std::uint64_t kListedStartupBytes = std::uint64_t{256} << 20; // work on more is listed among the jobs
 constexpr std::uint64_t kLargeBytes = std::uint64_t{1} << 30;
-constexpr int kMostRemembered = 50;
 constexpr int kQuickPredictionsMs = 500;
 
 /// Whether both start alike whatever they find.
@@ -90,10 +91,9 @@ void Starts::adopt(const Glance& glance)
     foundClean_ = any(true) && !any(false);
     foundMixed_ = any(true) && any(false);
     rootFiles_ = any(true) || any(false);
-    if (!std::exchange(recalled_, true)) { // the choice then holds for every log dir of the input
-        place_ = QString::fromStdString(glance.opened.directory->diskPath().value_or(std::string()));
-        recall();
-    }
+    const CaseChoices& chosen = KeptWork::of(document_).get().choices;
+    chosenLine_ = chosen.releaseLine ? chosen.releaseLine : chosenLine_;
+    kind_ = chosen.startKind;
     predictCurrent();
 }
 
@@ -131,14 +131,17 @@ void Starts::change(std::optional<std::size_t> chosen, Kind kind)
     const bool sameStart =
         line() == before && rootFiles_ && (kind == Kind::Auto ? foundClean_ : kind == Kind::Clean) == isClean();
     kind_ = kind;
-    remember();
+    KeptWork::of(document_).edit([kind, other = line() != foundLine_ ? chosenLine_ : std::nullopt](CaseWork& work) {
+        work.choices.releaseLine = other;
+        work.choices.startKind = kind;
+    });
     document_.applyChoices();
     if (!sameStart) {
         predictCurrent();
     }
     emit contextChanged();
     if (!sameStart && document_.partition() != nullptr) {
-        document_.judgeAgain();
+        Checks::of(document_).judgeAgain();
     }
 }
 
@@ -181,7 +184,7 @@ void Starts::predictCurrent()
     }
     const Key key{line(), isClean()};
     const bool listed = document_.partition()->logBytes() > kListedStartupBytes;
-    document_.run<StartHandle>(
+    Jobs::of(document_).run<StartHandle>(
         this, QStringLiteral("start"), listed ? tr("Predicting the next startup") : QString(),
         [predictor = predictorFor(key), partition = document_.sharedPartition(),
          subject = document_.subject()](const core::RunContext& context) -> core::Result<StartHandle> {
@@ -258,7 +261,7 @@ void Starts::predictAll()
         });
     };
     const bool listed = document_.partition()->logBytes() > kListedStartupBytes;
-    document_.run<core::Done>(
+    Jobs::of(document_).run<core::Done>(
         this, QStringLiteral("starts"), listed ? tr("Predicting startup for all Kafka versions") : QString(),
         [wanted = std::move(wanted), partition = document_.sharedPartition(), subject = document_.subject(),
          deliver](const core::RunContext& context) -> core::Status {
@@ -290,7 +293,7 @@ void Starts::makeAfter(QObject* receiver, std::function<void(const core::Result<
     if (document_.partition() == nullptr || !document_.hasSettings()) {
         return;
     }
-    document_.run<LogDirAfter>(
+    Jobs::of(document_).run<LogDirAfter>(
         receiver, QStringLiteral("after"), tr("Simulating the directory after startup"),
         [directory = document_.glance().opened.directory, dir = document_.partition()->dir,
          subject = document_.subject()](const core::RunContext& context) -> core::Result<LogDirAfter> {
@@ -301,51 +304,6 @@ void Starts::makeAfter(QObject* receiver, std::function<void(const core::Result<
             return LogDirAfter{made.after, partitions.empty() ? dir : partitions.front().dirAfter};
         },
         std::move(done));
-}
-
-// What was chosen is kept for each log dir, the last ones only: "PATH\nRELEASE\nKIND". Without a release, the
-// files choose it.
-
-void Starts::remember() const
-{
-    if (place_.isEmpty()) {
-        return;
-    }
-    QStringList entries = storedSettings().value(QStringLiteral("brokers")).toStringList();
-    const QString start = place_ + QLatin1Char('\n');
-    entries.removeIf([&](const QString& entry) { return entry.startsWith(start); });
-    if (line() != foundLine_ || kind_ != Kind::Auto) {
-        const QString kind = kind_ == Kind::Auto    ? QStringLiteral("auto")
-                             : kind_ == Kind::Clean ? QStringLiteral("clean")
-                                                    : QStringLiteral("unclean");
-        entries.prepend(start + (line() != foundLine_ ? releaseName() : QString()) + QLatin1Char('\n') + kind);
-    }
-    storeSettings({{QStringLiteral("brokers"), entries.mid(0, kMostRemembered)}});
-}
-
-void Starts::recall()
-{
-    chosenLine_.reset();
-    kind_ = Kind::Auto;
-    if (place_.isEmpty()) {
-        return;
-    }
-    const QString start = place_ + QLatin1Char('\n');
-    for (const QString& entry : storedSettings().value(QStringLiteral("brokers")).toStringList()) {
-        if (!entry.startsWith(start)) {
-            continue;
-        }
-        const QStringList chosen = entry.mid(start.size()).split(QLatin1Char('\n'));
-        const auto line = std::ranges::find_if(
-            core::releaseLines(), [&](const std::string& name) { return chosen.value(0).toStdString() == name; });
-        if (line != core::releaseLines().end()) {
-            chosenLine_ = static_cast<std::size_t>(line - core::releaseLines().begin());
-        }
-        kind_ = chosen.value(1) == QLatin1String("clean")     ? Kind::Clean
-                : chosen.value(1) == QLatin1String("unclean") ? Kind::Unclean
-                                                              : Kind::Auto;
-        return;
-    }
 }
 
 } // namespace ui

@@ -94,8 +94,6 @@ private:
     void predictCurrent();
     void keep(const Key& key, const StartHandle& start);
     void change(std::optional<std::size_t> chosen, Kind kind);
-    void remember() const;
-    void recall();
     core::Release releaseAt(std::size_t line) const { return line == foundLine_ ? found_ : releaseOfLine(line); }
     /// For a worker: making the options looks at the disk.
     std::function<core::StartPredictor()> predictorFor(const Key& key) const;
@@ -108,8 +106,6 @@ private:
     bool foundClean_ = false;
     bool foundMixed_ = false;
     bool rootFiles_ = false;
-    bool recalled_ = false;
-    QString place_; // the log dir on disk; empty: nothing is remembered
     std::map<Key, StartHandle> known_;
     QString failure_;
     bool predicting_ = false;

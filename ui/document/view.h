@@ -23,7 +23,10 @@ class QMenu;
 
 namespace ui {
 
+class Checks;
 class Document;
+class Following;
+class Jobs;
 class Preferences;
 class SelectionModel;
 
@@ -112,6 +115,9 @@ private:
 /// partition of it or reloads: a view starts anew on Document::glanceReady().
 struct ViewContext {
     Document& document;
+    Jobs& jobs;
+    Checks& checks;
+    Following& following;
     SelectionModel& selection;
     ActionRegistry& actions;
     Preferences& preferences;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "ui/document/checks.h"
+#include "ui/document/following.h"
 #include "ui/document/names.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/fonts.h"
@@ -53,8 +55,8 @@ FilesModel::FilesModel(const Document& document, QObject* parent)
     , document_(document)
 {
     connect(&document, &Document::glanceReady, this, &FilesModel::rebuild);
-    connect(&document, &Document::logGrew, this, &FilesModel::growActiveSegment);
-    connect(&document, &Document::findingsChanged, this, &FilesModel::refreshLooks);
+    connect(&Following::of(document), &Following::logGrew, this, &FilesModel::growActiveSegment);
+    connect(&Checks::of(document), &Checks::findingsChanged, this, &FilesModel::refreshLooks);
     build();
 }
 
@@ -185,7 +187,7 @@ void FilesModel::markLooks()
     for (Node& node : nodes_) {
         node.look.reset();
     }
-    for (const core::Finding& finding : document_.findings()) {
+    for (const core::Finding& finding : Checks::of(document_).findings()) {
         const Look look = lookOf(finding.severity, finding.harmless);
         if (look >= Look::Ok) {
             continue;

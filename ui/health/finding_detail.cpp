@@ -19,9 +19,11 @@
 #include "core/storage/internal_topics/cluster_state.h"
 #include "ui/bytes/byte_rows_page.h"
 #include "ui/details/absence_panel.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
 #include "ui/document/extract.h"
 #include "ui/document/failing_disk.h"
+#include "ui/document/jobs.h"
 #include "ui/document/names.h"
 #include "ui/document/navigator.h"
 #include "ui/document/selection.h"
@@ -100,7 +102,7 @@ FindingDetail::FindingDetail(const ViewContext& context, RecordActions& exports,
 
     connect(&ShownAccount::of(context.document), &ShownAccount::changed, this, &FindingDetail::refresh);
     connect(&ShownCopies::of(context.document), &ShownCopies::changed, this, &FindingDetail::refresh);
-    connect(&context.document, &Document::assessed, this, &FindingDetail::refresh);
+    connect(&context.checks, &Checks::assessed, this, &FindingDetail::refresh);
     connect(&context.document, &Document::stageChanged, this, &FindingDetail::refresh);
     connect(picture_, &PlacePicture::bytesChosen, this, &FindingDetail::showInBytes);
     afterRestyle(place_, [this] {
@@ -148,7 +150,7 @@ void FindingDetail::readPlace()
         return;
     }
 
-    context_.document.run<PlaceOfFinding>(
+    context_.jobs.run<PlaceOfFinding>(
         this, QStringLiteral("place"), QString(),
         [directory = context_.document.glance().opened.directory, finding, place = choice_.place](
             const core::RunContext& run) { return readPlaceOfFinding(*directory, *finding, place, run); },
@@ -192,7 +194,7 @@ void FindingDetail::setShowsFacts(bool shows)
 
 core::RecordChoice FindingDetail::records() const
 {
-    const SharedAssessment checked = context_.document.assessment();
+    const SharedAssessment checked = context_.checks.assessment();
     const bool isSettled = choice_.finding != nullptr && checked != nullptr;
     return isSettled ? core::recordsOfProblem(*checked, *choice_.finding) : core::RecordChoice();
 }
@@ -216,7 +218,7 @@ ProblemFacts FindingDetail::facts(const core::Assessment* checked, const core::A
             .marked = picture_->place(),
             .cause = *choice_.cause,
             .fix = *choice_.fix,
-            .fixes = core::fixesOf(document.assessment().get()),
+            .fixes = core::fixesOf(context_.checks.assessment().get()),
             .account = account,
             .checked = checked,
             .nextSegment = segment != nullptr ? segment->nextBase : std::nullopt,
@@ -238,7 +240,7 @@ void FindingDetail::refresh()
     }
 
     // The steps of an assessment are provisional until their rehearsal has ended.
-    const SharedAssessment checked = document.isAssessed() ? document.assessment() : nullptr;
+    const SharedAssessment checked = context_.checks.isAssessed() ? context_.checks.assessment() : nullptr;
     const std::shared_ptr<const core::Account> account = ShownAccount::of(document).account();
     const ProblemFacts known = facts(checked.get(), account.get());
     const core::Finding& finding = known.finding;
@@ -254,7 +256,7 @@ void FindingDetail::refresh()
     // The links wait until the words above them are complete.
     const bool namesOffset = known.place < finding.places.size() && finding.places[known.place].offset;
     const bool hasRecords = namesOffset || known.range() != nullptr || !records().offsets.empty();
-    const bool isComplete = document.isAssessed() && isPlaceKnown_;
+    const bool isComplete = context_.checks.isAssessed() && isPlaceKnown_;
     const bool isInsideLog =
         finding.has(core::Trait::CorruptLog | core::Trait::WrongCrc) && !known.marked.cells.empty();
     words_->setContent({.isNote = !core::isProblem(finding),
@@ -316,7 +318,7 @@ QWidget* FindingDetail::rowsAt(const ProblemFacts& facts)
 QWidget* FindingDetail::stepsOf(const core::CaseIncident& incident)
 {
     if (listedIncident_.lock().get() != &incident) {
-        const SharedAssessment checked = context_.document.assessment();
+        const SharedAssessment checked = context_.checks.assessment();
         listedIncident_ = std::shared_ptr<const core::CaseIncident>(checked, &incident);
         steps_->column().setSections(
             {stepSection(caseAnswerOf(context_, exports_), core::stepsToOffer(*checked, incident))});

@@ -1,6 +1,7 @@
 #include "ui/health/format_line.h"
 
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 #include "ui/document/start_words.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/fonts.h"
@@ -46,7 +47,7 @@ void FormatLine::load()
     }
     stale_ = false;
     reading_ = true;
-    document.run<core::FormatNote>(
+    Jobs::of(document).run<core::FormatNote>(
         this, QStringLiteral("formats"), {},
         [partition = document.sharedPartition()](const core::RunContext& run) -> core::Result<core::FormatNote> {
             const core::FormatNote note = core::readFormatNote(*partition, run);

@@ -14,6 +14,7 @@
 #include "core/report/indexes/index_health.h"
 #include "core/report/ticket/finding_list.h"
 #include "ui/details/absence_panel.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
 #include "ui/health/finding_detail.h"
 #include "ui/health/health_filter.h"
@@ -26,6 +27,7 @@
 #include "ui/widgets/language.h"
 #include "ui/widgets/row_table.h"
 #include "ui/widgets/widgets.h"
+#include "ui/widgets/words.h"
 
 namespace ui {
 
@@ -162,7 +164,7 @@ void HealthView::addFindingActions(QMenu& menu)
     }
 
     menu.addSeparator();
-    const core::CaseFixes fixes = core::fixesOf(context_.document.assessment().get());
+    const core::CaseFixes fixes = core::fixesOf(context_.checks.assessment().get());
     menu.addAction(tr("Copy Finding"), this, [finding, fixes] { copyText(asPlainText(*finding, fixes)); });
     menu.addAction(tr("Copy as JSON"), this, [finding, fixes] {
         copyText(QString::fromStdString(core::findingsJson(std::vector{*finding}, fixes)));
@@ -253,7 +255,7 @@ bool HealthView::canPlanChosen() const
     if (finding == nullptr || !core::canPlan(*finding) || !obstacleToRepair(context_.document).isEmpty()) {
         return false;
     }
-    const SharedAssessment checked = context_.document.assessment();
+    const SharedAssessment checked = context_.checks.assessment();
     return checked == nullptr || !core::awaitsAnswer(*checked, *finding);
 }
 
@@ -268,7 +270,7 @@ void HealthView::copyFindings(const std::vector<std::size_t>& numbers) const
 {
     QStringList texts;
     for (const std::size_t number : numbers) {
-        texts << asPlainText(findings_->at(number), core::fixesOf(context_.document.assessment().get()));
+        texts << asPlainText(findings_->at(number), core::fixesOf(context_.checks.assessment().get()));
     }
     copyText(texts.join(QStringLiteral("\n\n")));
 }
@@ -285,9 +287,9 @@ void HealthView::chooseExport()
 
 void HealthView::exportTo(const QString& file)
 {
-    const core::ReportLanguage language = reportLanguage(currentLanguage());
+    const core::ReportLanguage language = reportLanguage(currentLanguage(), shownZone());
     const std::vector<core::Finding> findings = shownFindings();
-    const core::CaseFixes& fixes = core::fixesOf(context_.document.assessment().get());
+    const core::CaseFixes& fixes = core::fixesOf(context_.checks.assessment().get());
     std::string content;
     if (file.endsWith(QLatin1String(".json"))) {
         content = core::findingsJson(findings, fixes);

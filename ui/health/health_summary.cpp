@@ -6,8 +6,10 @@
 
 #include "core/remedy/repair/record_choice.h"
 #include "ui/document/change_work.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
 #include "ui/document/failing_disk.h"
+#include "ui/document/jobs.h"
 #include "ui/document/selection.h"
 #include "ui/document/shown_affected.h"
 #include "ui/records/record_actions.h"
@@ -47,7 +49,7 @@ HealthSummary::HealthSummary(const ViewContext& context, RecordActions& exports,
 {
     left_->setObjectName(QStringLiteral("health.followUps"));
     right_->setObjectName(QStringLiteral("health.summary"));
-    connect(&context.document, &Document::verdictChanged, this, &HealthSummary::refresh);
+    connect(&context.checks, &Checks::verdictChanged, this, &HealthSummary::refresh);
     afterRestyle(left_, [this] { rebuild(); });
     onEvent(page, {QEvent::Resize, QEvent::FontChange}, [this, page] {
         const bool isNarrow = page->width() < scaled(kWidthForTwoColumns);
@@ -62,7 +64,7 @@ HealthSummary::HealthSummary(const ViewContext& context, RecordActions& exports,
 void HealthSummary::refresh()
 {
     Document& document = context_.document;
-    const SharedAssessment checked = document.assessment();
+    const SharedAssessment checked = Checks::of(document).assessment();
     if (checked != nullptr && checked == shown_.lock()) {
         return;
     }
@@ -81,11 +83,11 @@ void HealthSummary::refresh()
     isReadingRepair_ = followUps != nullptr && !followUps->repairs.empty() && document.partition() != nullptr;
     rebuild();
     if (!isReadingRepair_) {
-        document.stop(this, QStringLiteral("repair"));
+        Jobs::of(document).stop(this, QStringLiteral("repair"));
         return;
     }
 
-    document.run<std::optional<LastRepair>>(
+    Jobs::of(document).run<std::optional<LastRepair>>(
         this, QStringLiteral("repair"), QString(),
         [paths = pathsOnDisk(document), backups = backupRootOf(context_.preferences),
          followUps](const core::RunContext& context) -> core::Result<std::optional<LastRepair>> {
@@ -108,7 +110,7 @@ std::span<const core::FollowUp> HealthSummary::listedFollowUps() const
 void HealthSummary::rebuild()
 {
     Document& document = context_.document;
-    const SharedAssessment checked = document.assessment();
+    const SharedAssessment checked = context_.checks.assessment();
     std::vector<Section> left;
     std::vector<Section> right;
     std::vector<Section>& second = isNarrow_ ? left : right;
@@ -183,14 +185,14 @@ void HealthSummary::countKinds()
     std::vector<core::OffsetSet> kept;
     std::ranges::transform(listedFollowUps(), std::back_inserter(kept), core::keptOffsetsOf);
     kinds_.clear();
-    isCountingKinds_ = !kept.empty() && document.partition() != nullptr && document.assessment() != nullptr;
+    isCountingKinds_ = !kept.empty() && document.partition() != nullptr && Checks::of(document).assessment() != nullptr;
     if (!isCountingKinds_) {
-        document.stop(this, QStringLiteral("kinds"));
+        Jobs::of(document).stop(this, QStringLiteral("kinds"));
         return;
     }
 
     using Kinds = std::vector<std::optional<core::RecordKinds>>;
-    document.run<Kinds>(
+    Jobs::of(document).run<Kinds>(
         this, QStringLiteral("kinds"), QString(),
         [partition = document.sharedPartition(), kept](const core::RunContext& context) -> core::Result<Kinds> {
             Kinds kinds;
@@ -209,7 +211,7 @@ void HealthSummary::countKinds()
 
 void HealthSummary::markAsDone(const core::FollowUp& followUp)
 {
-    context_.document.run<core::Done>(
+    context_.jobs.run<core::Done>(
         &context_.pages, {QStringLiteral("done ") + QString::fromStdString(followUp.journal), JobSlot::Lasting},
         QString(), [followUp](const core::RunContext&) { return core::markAsDone(followUp); },
         [context = context_](const core::Status& marked) {

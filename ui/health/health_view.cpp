@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/diagnosis/follow_up/follow_up_words.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
 #include "ui/document/failing_disk.h"
 #include "ui/document/names.h"
@@ -123,7 +124,7 @@ void HealthView::connectDocument()
         followUpsRow_->setChecked(false);
         takeFindings();
     });
-    connect(&document, &Document::findingsChanged, this, &HealthView::takeFindings);
+    connect(&context_.checks, &Checks::findingsChanged, this, &HealthView::takeFindings);
     connect(&ShownAccount::of(document), &ShownAccount::changed, this, &HealthView::wordRows);
     connect(&document, &Document::stageChanged, this, [this] {
         if (context_.document.stage() == Document::Stage::Checking && !lateTimer_.isActive()) {
@@ -133,7 +134,7 @@ void HealthView::connectDocument()
         showParts();
         emit loadedChanged();
     });
-    connect(&document, &Document::assessed, this, &View::loadedChanged);
+    connect(&context_.checks, &Checks::assessed, this, &View::loadedChanged);
     lateTimer_.setSingleShot(true);
     connect(&lateTimer_, &QTimer::timeout, this, [this] {
         isLate_ = true;
@@ -182,7 +183,7 @@ void HealthView::connectLists()
 bool HealthView::isLoaded() const
 {
     const Document& document = context_.document;
-    return (document.isAssessed() && detail_->isLoaded() && formats_->isLoaded() && summary_->isLoaded()) ||
+    return (context_.checks.isAssessed() && detail_->isLoaded() && formats_->isLoaded() && summary_->isLoaded()) ||
            document.stage() == Document::Stage::Failed;
 }
 
@@ -203,9 +204,9 @@ std::vector<core::Finding> HealthView::shownFindings() const
 void HealthView::takeFindings()
 {
     const Document& document = context_.document;
-    findings_ = std::make_shared<std::vector<core::Finding>>(document.findings());
+    findings_ = std::make_shared<std::vector<core::Finding>>(context_.checks.findings());
     // Above a partition, the verdict is about other findings.
-    incidents_ = document.isLogDir() ? std::vector<core::Incident>() : document.verdict().incidents;
+    incidents_ = document.isLogDir() ? std::vector<core::Incident>() : context_.checks.verdict().incidents;
     arrangeRows();
 }
 
@@ -337,7 +338,7 @@ void HealthView::showParts()
 {
     Document& document = context_.document;
     const bool hasProblem = !rows_.problems.empty();
-    const SharedAssessment checked = document.assessment();
+    const SharedAssessment checked = context_.checks.assessment();
     const bool isAllClear = checked != nullptr && !checked->verdict.problem.severity && checked->followUps == nullptr;
 
     // The buttons wait for the end of the check, because the panes that come until then would move them.
@@ -394,11 +395,11 @@ void HealthView::showParts()
 QString HealthView::sentenceForEmptyPage() const
 {
     const Document& document = context_.document;
-    const SharedAssessment checked = document.assessment();
+    const SharedAssessment checked = context_.checks.assessment();
     if (document.stage() == Document::Stage::Checking && isLate_) {
         return tr("Nothing found so far.");
     }
-    const bool isPassed = checked != nullptr && document.coverage().isComplete() && !checked->verdict.problem.severity;
+    const bool isPassed = checked != nullptr && context_.checks.coverage().isComplete() && !checked->verdict.problem.severity;
     if (!isPassed || !summary_->isLoaded()) {
         return ScanWords::notChecked(document);
     }
@@ -418,14 +419,14 @@ void HealthView::showWhatIsUnknown()
     const bool isReady = document.stage() == Document::Stage::Ready;
     // The window's own banner says what is not checked in a file that is read on its own.
     const bool isLoneFile = document.hasGlance() && !document.glance().opened.takenAs.empty() &&
-                            !document.glance().opened.file.empty() && document.coverage().unreadable.empty();
-    const bool hasGaps = isReady && document.partition() != nullptr && !document.verdict().complete && !isLoneFile;
-    const bool hasFailed = hasGaps && !document.coverage().isComplete(); // otherwise reading again answers nothing
+                            !document.glance().opened.file.empty() && Checks::of(document).coverage().unreadable.empty();
+    const bool hasGaps = isReady && document.partition() != nullptr && !Checks::of(document).verdict().complete && !isLoneFile;
+    const bool hasFailed = hasGaps && !Checks::of(document).coverage().isComplete(); // otherwise reading again answers nothing
 
     Banner::Message unknown{.stays = true, .warning = hasFailed};
     if (hasGaps && ScanWords::notChecked(document).isEmpty()) { // the verdict bar tells of a stop
         constexpr std::size_t kMostListed = 10;
-        const std::span gaps(document.verdict().notChecked);
+        const std::span gaps(Checks::of(document).verdict().notChecked);
         unknown.text = paragraphOf(localizedAll(gaps.first(std::min(gaps.size(), kMostListed))));
     }
 
@@ -435,7 +436,7 @@ void HealthView::showWhatIsUnknown()
             if (isOnFailingDisk(opened)) {
                 opened.reload(); // a check alone would not try the failed pages again
             } else {
-                opened.check();
+                Checks::of(opened).start();
             }
         };
     }

@@ -15,6 +15,7 @@
 #include "core/remedy/repair/planner/offered_repairs.h"
 #include "core/report/manual/setting_lookup.h"
 #include "core/report/ticket/markup.h"
+#include "ui/document/jobs.h"
 #include "ui/document/names.h"
 #include "ui/document/navigator.h"
 #include "ui/jobs/job_list.h"
@@ -249,7 +250,7 @@ void HelpPage::check()
 
     status_ = tr("Checking the files…");
     inCase_.fixes.gate = core::AdviceGate::Conditional; // until the files have told
-    document.run<CheckedLines>(
+    Jobs::of(document).run<CheckedLines>(
         this, QStringLiteral("diagnosis"), status_,
         [matches = matches_, diagnoses = diagnoses_, input, widens,
          subject = document.subject()](const core::RunContext& context) {

@@ -12,6 +12,7 @@
 #include "ui/document/document.h"
 #include "ui/document/selection.h"
 #include "ui/document/view.h"
+#include "ui/jobs/job.h"
 
 class QLineEdit;
 class QPushButton;

@@ -4,6 +4,7 @@
 
 #include "ui/chart/gap_plot.h"
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 #include "ui/pins/pinning.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/fonts.h"
@@ -81,7 +82,7 @@ void GapsPanel::read()
         return;
     }
 
-    document.run<core::GapHistogram>(
+    Jobs::of(document).run<core::GapHistogram>(
         this, QStringLiteral("gaps"), {},
         [partition = document.sharedPartition(), segment = segment_, file = file_,
          unit = kGapUnits.at(static_cast<std::size_t>(units_->chosen())),

@@ -2,6 +2,7 @@
 
 #include "core/remedy/capacity/advice.h"
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 #include "ui/document/start_words.h"
 #include "ui/widgets/widgets.h"
 #include "ui/widgets/words.h"
@@ -39,7 +40,7 @@ void IndexAdvice::load()
     reading_ = true;
 
     using Sentences = std::vector<core::Text>;
-    document.run<Sentences>(
+    Jobs::of(document).run<Sentences>(
         this, QStringLiteral("advice"), {},
         [partition = document.sharedPartition(), settings = document.settings()](const core::RunContext& run)
             -> core::Result<Sentences> { return core::partitionAdviceSentences(*partition, settings, "index", run); },

@@ -13,7 +13,9 @@
 #include <cmath>
 
 #include "ui/chart/density_plot.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 #include "ui/pins/pinning.h"
 #include "ui/timeline/crosshair.h"
 #include "ui/widgets/fonts.h"
@@ -160,7 +162,7 @@ void IndexChart::setHealth(std::shared_ptr<const core::IndexHealth> health)
     health_ = std::move(health);
 
     const Document& document = context_.document;
-    const core::Coverage coverage = document.coverage();
+    const core::Coverage coverage = context_.checks.coverage();
     const bool isWalked = coverage.progress == core::Coverage::Progress::Done && coverage.depth != core::Depth::Glance;
     Comparison comparison{.interval = document.settings().indexIntervalBytes};
     for (const core::SegmentIndexHealth& segment : health_->segments) {
@@ -389,7 +391,7 @@ void IndexChart::read(std::vector<Request> requests, bool detail)
     }
 
     (detail ? readingDetail_ : readingAll_) = true;
-    context_.document.run<Profiles>(
+    context_.jobs.run<Profiles>(
         this, detail ? QStringLiteral("detail") : QStringLiteral("whole"), {},
         [partition = context_.document.sharedPartition(), health = health_, settings = context_.document.settings(),
          mostLogBytes = detail ? kQuickLogBytes : logBytesLeft_,

@@ -14,8 +14,10 @@
 #include <numeric>
 
 #include "ui/document/change_work.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
 #include "ui/document/failing_disk.h"
+#include "ui/document/jobs.h"
 #include "ui/indexes/gaps_panel.h"
 #include "ui/indexes/index_advice.h"
 #include "ui/indexes/indexes_table.h"
@@ -246,7 +248,7 @@ IndexHealthPanel::IndexHealthPanel(const ViewContext& context, QWidget* parent)
 void IndexHealthPanel::setHealth(std::shared_ptr<const core::IndexHealth> health)
 {
     health_ = std::move(health);
-    model_->setHealth(health_, context_.document.coverage().isComplete());
+    model_->setHealth(health_, context_.checks.coverage().isComplete());
     refresh();
 }
 
@@ -320,7 +322,7 @@ QString IndexHealthPanel::countText(std::size_t quickFiles) const
 
     const Document& document = context_.document;
     const auto hasCorruptLog = [](const core::SegmentIndexHealth& each) { return each.logFault.has_value(); };
-    if (document.coverage().isComplete() && std::ranges::none_of(health_->segments, hasCorruptLog)) {
+    if (context_.checks.coverage().isComplete() && std::ranges::none_of(health_->segments, hasCorruptLog)) {
         return tr("all %1 are valid").arg(files);
     }
     return document.stage() == Document::Stage::Ready ? tr("not all could be checked") : tr("checking…");
@@ -364,7 +366,7 @@ bool IndexHealthPanel::canPlan() const
 bool IndexHealthPanel::isBusy() const
 {
     const Document& document = context_.document;
-    return document.isWriting() || (document.stage() != Document::Stage::Ready && !rebuild_->outcome().isEmpty());
+    return context_.jobs.isWriting() || (document.stage() != Document::Stage::Ready && !rebuild_->outcome().isEmpty());
 }
 
 /// The button never undoes, and stays in its place when its work is done, so that the second click of a double click
@@ -374,7 +376,7 @@ void IndexHealthPanel::refreshButtons(std::size_t quickFiles)
     const bool rebuilds = quickFiles > 0;
     const bool isDone = !rebuilds && rebuild_->canUndo();
 
-    if (!context_.document.isWriting()) { // meanwhile, the button keeps its place and the focus
+    if (!context_.jobs.isWriting()) { // meanwhile, the button keeps its place and the focus
         button_->setText(rebuilds ? tr("Rebuild %Ln index(es)", nullptr, pluralCount(quickFiles)) : tr("Rebuilt"));
         button_->setProperty("primary", rebuilds);
         button_->setIcon(rebuilds ? icon(QStringLiteral("wrench"), Tint::OnAccent) : QIcon());
@@ -395,7 +397,7 @@ void IndexHealthPanel::refreshButtons(std::size_t quickFiles)
 QString IndexHealthPanel::rebuildHint(std::size_t quickFiles) const
 {
     const Document& document = context_.document;
-    if (document.isWriting()) {
+    if (context_.jobs.isWriting()) {
         return tr("Writing…");
     }
     if (quickFiles > 0) {

@@ -10,6 +10,7 @@
 #include <QToolButton>
 
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 #include "ui/document/preferences.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/fonts.h"
@@ -24,10 +25,10 @@ namespace {
 
 /// Dates a time such as 18:10:00 so that it lies in the first of the ranges that has it, as late as possible. If none
 /// has it, the date is that on which the last range ends.
-GoTarget parseTimeOfDay(const QString& text, const std::vector<ValueRange>& ranges, bool localZone)
+GoTarget parseTimeOfDay(const QString& text, const std::vector<ValueRange>& ranges)
 {
     constexpr std::int64_t kSlackMs = 60'000; // labels leave out milliseconds, and users leave out seconds
-    const auto onDate = [&](QDate date) { return parseGo(date.toString(Qt::ISODate) + u' ' + text, localZone); };
+    const auto onDate = [&](QDate date) { return parseGo(date.toString(Qt::ISODate) + u' ' + text, shownZone()); };
 
     QDate lastDate;
     for (const ValueRange& range : ranges) {
@@ -100,10 +101,9 @@ void IndexLookup::togglePlayer()
 void IndexLookup::askForTyped()
 {
     const QString text = field_->text().trimmed();
-    const bool localZone = context_.preferences.zone() == ZoneChoice::Local;
-    GoTarget typed = parseGo(text, localZone);
+    GoTarget typed = parseGo(text, shownZone());
     if (typed == GoTarget{} && text.contains(u':') && shownTimes_) {
-        typed = parseTimeOfDay(text, shownTimes_(), localZone);
+        typed = parseTimeOfDay(text, shownTimes_());
     }
 
     if (typed.kind == GoTarget::Kind::Offset || typed.kind == GoTarget::Kind::Time) {
@@ -158,7 +158,7 @@ void IndexLookup::read(bool verify)
         query.offset = core::Offset{target_.number};
     }
 
-    context_.document.run<core::LookupReplay>(
+    context_.jobs.run<core::LookupReplay>(
         this, QStringLiteral("lookup"), tr("Looking up"), std::bind_front(core::replayLookup, query, verify),
         [this, verify, asked = target_](const core::Result<core::LookupReplay>& result) {
             // The user has cleared the field or asked for something else meanwhile.

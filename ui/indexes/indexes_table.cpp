@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 #include "ui/document/step_changes.h"
 #include "ui/indexes/short_offset.h"
 #include "ui/widgets/elided_label.h"
@@ -109,7 +110,7 @@ void IndexEntriesModel::read(int page)
         return;
     }
     reading_[page % kPageJobs] = page;
-    document_.run<Page>(
+    Jobs::of(document_).run<Page>(
         this, QString::number(page % kPageJobs), {},
         [partition = document_.sharedPartition(), segment = segment_, file = file_, page](const core::RunContext& run) {
             return core::readIndexRows(*partition, *segment, file, static_cast<std::size_t>(page) * kPageRows,

@@ -12,7 +12,10 @@
 #include "core/broker/fetch/effect_text.h"
 #include "core/remedy/repair/planner/offered_repairs.h"
 #include "ui/analysis/sheet_parts.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
+#include "ui/document/following.h"
+#include "ui/document/jobs.h"
 #include "ui/document/names.h"
 #include "ui/document/navigator.h"
 #include "ui/document/preferences.h"
@@ -102,9 +105,10 @@ IndexesView::IndexesView(const ViewContext& context, QWidget* parent)
     });
     connect(&ShownAccount::of(*document), &ShownAccount::absentChanged, &judgeSoon_, qOverload<>(&QTimer::start));
     connect(document, &Document::glanceReady, this, [this] { restart(core::Offset{INT64_MIN}); });
-    connect(document, &Document::logGrew, this,
+    connect(&Following::of(*document), &Following::logGrew, this,
             [this, document] { restart(document->partition()->segments.back().base); });
-    for (const auto signal : {&Document::findingsChanged, &Document::stageChanged, &Document::settingsChanged}) {
+    connect(&context.checks, &Checks::findingsChanged, &judgeSoon_, qOverload<>(&QTimer::start));
+    for (const auto signal : {&Document::stageChanged, &Document::settingsChanged}) {
         connect(document, signal, &judgeSoon_, qOverload<>(&QTimer::start));
     }
     connect(&context.selection, &SelectionModel::changed, this, [this](const Selection&, QObject* origin) {
@@ -307,7 +311,7 @@ void IndexesView::judge()
         return;
     }
     takeJudged(core::indexHealth(*document.partition(), document.glance().segments, document.glance().logEnd,
-                                 document.findings()));
+                                 context_.checks.findings()));
 }
 
 /// Sorting thousands of findings by file takes longer than a frame, so the page keeps what it shows meanwhile.
@@ -316,17 +320,17 @@ void IndexesView::judgeAgain()
     constexpr std::size_t kManyFindings = 200;
     Document& document = context_.document;
     if (health_ == nullptr || !isVisible() || document.partition() == nullptr ||
-        document.findings().size() < kManyFindings) {
+        Checks::of(document).findings().size() < kManyFindings) {
         judge();
         return;
     }
 
     using Judged = std::shared_ptr<core::IndexHealth>;
     judging_ = true;
-    document.run<Judged>(
+    Jobs::of(document).run<Judged>(
         this, QStringLiteral("indexHealth"), {},
         [partition = document.sharedPartition(), segments = document.glance().segments, end = document.glance().logEnd,
-         findings = std::make_shared<const std::vector<core::Finding>>(document.findings())](
+         findings = std::make_shared<const std::vector<core::Finding>>(Checks::of(document).findings())](
             const core::RunContext&) -> core::Result<Judged> {
             return std::make_shared<core::IndexHealth>(core::indexHealth(*partition, segments, end, *findings));
         },
@@ -373,7 +377,7 @@ void IndexesView::present(std::shared_ptr<const core::IndexHealth> health)
     naming_ = document.stage() == Document::Stage::Ready &&
               std::ranges::any_of(health->segments, [](const auto& each) { return each.files.front().wrong > 1; });
     if (naming_) {
-        document.run<core::IndexHealth>(
+        Jobs::of(document).run<core::IndexHealth>(
             this, QStringLiteral("copies"), {},
             [health,
              partition = document.sharedPartition()](const core::RunContext&) -> core::Result<core::IndexHealth> {
@@ -510,7 +514,7 @@ void IndexesView::open(std::size_t segment, core::IndexFocus focus, Then then)
     chart_->setChosen(segment, focus_.file);
     shareHeight();
     refresh();
-    context_.document.run<core::IndexScene>(
+    context_.jobs.run<core::IndexScene>(
         this, QStringLiteral("scene"), {},
         [partition = context_.document.sharedPartition(), shown, focus = focus_](const core::RunContext& run) {
             return core::readIndexScene(*partition, *shown, focus, run);
@@ -520,7 +524,7 @@ void IndexesView::open(std::size_t segment, core::IndexFocus focus, Then then)
             reading_ = false;
             const bool selects = std::exchange(then_, Then::Nothing) == Then::Select;
             std::vector<core::Finding> corrupt;
-            std::ranges::copy_if(context_.document.findings(), std::back_inserter(corrupt), [&](const auto& each) {
+            std::ranges::copy_if(context_.checks.findings(), std::back_inserter(corrupt), [&](const auto& each) {
                 return each.segment == shown->base && each.has(core::Trait::CorruptLog | core::Trait::CorruptHeader);
             });
             const std::vector<FileMark> marks =
@@ -659,8 +663,8 @@ void IndexesView::showEffect()
         sentences << localized(text);
     }
     const bool intact = wrong && (entry->batch || entry->right) && texts.front() == entry->effect &&
-                        !shown.segment->logFault && context_.document.coverage().isComplete() &&
-                        !core::anyLacksRecords(context_.document.findings());
+                        !shown.segment->logFault && context_.checks.coverage().isComplete() &&
+                        !core::anyLacksRecords(context_.checks.findings());
     aside_->setText(isSlow ? tr("Slow, but correct.") : tr("The log is intact."));
     aside_->setVisible((intact || isSlow) && width() >= scaled(kNarrowWidth));
     const QString otherwise = shown.scene.file != IndexFile::TxnIndex

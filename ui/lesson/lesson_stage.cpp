@@ -15,7 +15,10 @@
 
 #include "core/lab/lab_excerpt.h"
 #include "ui/bytes/byte_rows_page.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
+#include "ui/document/following.h"
+#include "ui/document/jobs.h"
 #include "ui/document/names.h"
 #include "ui/document/selection.h"
 #include "ui/document/step_changes.h"
@@ -64,7 +67,14 @@ IndexesView::Parts indexPartsFor(const core::LabFocus& focus, bool hasLookup)
 struct LessonStage::Opened {
     Opened(const LogDirAfter& files, ActionRegistry& actions, Preferences& preferences)
         : document(files, QString::fromStdString(files.dir))
-        , context{document, selection, actions, preferences, pages}
+        , context{document,
+                  Jobs::of(document),
+                  Checks::of(document),
+                  Following::of(document),
+                  selection,
+                  actions,
+                  preferences,
+                  pages}
     {
     }
 
@@ -367,8 +377,8 @@ void LessonStage::runLookup()
 
 bool LessonStage::isLoaded() const
 {
-    const bool read =
-        opened_ == nullptr || (opened_->document.stage() >= Document::Stage::Ready && opened_->document.jobs().empty());
+    const bool read = opened_ == nullptr || (opened_->document.stage() >= Document::Stage::Ready &&
+                                             Jobs::of(opened_->document).titled().empty());
     return read && std::ranges::all_of(views_->findChildren<View*>(), &View::isLoaded);
 }
 

@@ -19,6 +19,7 @@
 #include "core/storage/input/log_dir_set.h"
 #include "ui/analysis/sheet_table.h"
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 #include "ui/document/names.h"
 #include "ui/widgets/widgets.h"
 
@@ -107,7 +108,7 @@ void MoveView::save(const QString& file)
     if (!save_->isEnabled()) {
         return;
     }
-    context_.document.run<core::Done>(
+    context_.jobs.run<core::Done>(
         this, {QStringLiteral("save"), JobSlot::Exporting}, {},
         [plan = plan_, path = encodedName(file)](const core::RunContext&) {
             return core::saveReassignment(*plan, path);

@@ -4,6 +4,7 @@
 
 #include "core/base/kafka_names.h"
 #include "core/io/path.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
 #include "ui/document/failing_disk.h"
 #include "ui/document/names.h"
@@ -16,7 +17,7 @@ namespace {
 
 core::Text repairButtonInBar(const Document& document)
 {
-    const SharedAssessment result = document.assessment();
+    const SharedAssessment result = Checks::of(document).assessment();
     const bool canChangeFiles = document.isOnDisk() && !document.isLive() && !isOnFailingDisk(document);
     if (result == nullptr || !canChangeFiles || result->question != nullptr || result->stepsAreForOrigin) {
         return {};
@@ -48,18 +49,18 @@ CaseAnswer caseAnswerOf(const ViewContext& context, RecordActions& records)
     Document& document = context.document;
     CaseAnswer answer{.context = context,
                       .records = &records,
-                      .assessment = document.assessment(),
+                      .assessment = context.checks.assessment(),
                       .map = document.glance().map,
                       .subject = document.subject(),
                       .scope = document.scope(),
                       .followUps = ShownAffected::of(document).followUps(),
                       .takenAs = document.glance().opened.takenAs,
-                      .hasSteps = document.isAssessed(),
+                      .hasSteps = context.checks.isAssessed(),
                       .isOnFailingDisk = isOnFailingDisk(document),
                       .repairButton = repairButtonInBar(document)};
     answer.followUpDirs = dirsOfFollowUps(answer.followUps, document);
-    if (answer.assessment == nullptr && document.worstSoFar() != nullptr) {
-        answer.worstSoFar = *document.worstSoFar();
+    if (answer.assessment == nullptr && context.checks.worstSoFar() != nullptr) {
+        answer.worstSoFar = *context.checks.worstSoFar();
     }
     return answer;
 }

@@ -12,7 +12,9 @@
 
 #include "core/case/open_case.h"
 #include "core/storage/open/open_input.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 
 namespace ui {
 
@@ -64,9 +66,9 @@ void CaseInventory::request()
     if (!document_.hasGlance()) {
         return;
     }
-    if (generation_ != document_.generation() || checkedMap_ != document_.checkedMap()) {
+    if (generation_ != document_.generation() || checkedMap_ != Checks::of(document_).checkedMap()) {
         generation_ = document_.generation();
-        checkedMap_ = document_.checkedMap();
+        checkedMap_ = Checks::of(document_).checkedMap();
         inventory_ = inventoryOfNames(document_.caseMap());
         readWith_.reset();
         reading_ = false;
@@ -113,7 +115,7 @@ void CaseInventory::read(core::InventoryDepth depth)
         emit changed();
     };
     reading_ = true;
-    document_.run<SharedInventory>(this, {QStringLiteral("inventory"), JobSlot::Lasting}, {}, work, done);
+    Jobs::of(document_).run<SharedInventory>(this, {QStringLiteral("inventory"), JobSlot::Lasting}, {}, work, done);
 }
 
 core::ReplicaFilter replicasIn(const CaseMap& map, const Scope& scope)

@@ -48,7 +48,7 @@ Look lookOfAnswer(const core::LogAnswer& line, const core::Assessment& assessmen
 QString timeOfDeletion(const core::RecentDeletion& deletion)
 {
     if (deletion.isServerLogTime) {
-        return QString::fromStdString(deletion.timeText());
+        return localized(deletion.shownTime());
     }
     return formatTime(deletion.time.value).section(u'.', 0, 0);
 }

@@ -12,7 +12,9 @@
 #include "core/report/inventory/inventory_report.h"
 #include "core/storage/open/open_input.h"
 #include "ui/analysis/sheet_export.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 #include "ui/document/names.h"
 #include "ui/document/selection.h"
 #include "ui/overview/answer_pane.h"
@@ -55,7 +57,7 @@ void goToProblem(const ViewContext& context, const SectionOffer& way)
 {
     SectionOffer(way).run();                                    // a copy, because the move replaces the sections
     if (context.document.stage() == Document::Stage::Opening) { // a replica, whose timeline can fly once it is checked
-        QObject::connect(&context.document, &Document::assessed,
+        QObject::connect(&context.checks, &Checks::assessed,
                          context.actions.action(QStringLiteral("view.showPlace")), &QAction::trigger,
                          static_cast<Qt::ConnectionType>(Qt::QueuedConnection | Qt::SingleShotConnection));
     }
@@ -230,17 +232,17 @@ void PartitionsView::connectDocument()
     Document* const document = &context_.document;
     connect(document, &Document::glanceReady, this, &PartitionsView::load);
     connect(document, &Document::settingsReady, this, &PartitionsView::load);
-    connect(document, &Document::verdictChanged, this, [this, document] {
-        if (!document->isLogDir() || document->isAssessed()) {
+    connect(&Checks::of(*document), &Checks::verdictChanged, this, [this, document] {
+        if (!document->isLogDir() || Checks::of(*document).isAssessed()) {
             return;
         }
-        if (shown_.lock() != document->assessment()) {
+        if (shown_.lock() != Checks::of(*document).assessment()) {
             load();
-        } else if (document->assessment() == nullptr) {
+        } else if (Checks::of(*document).assessment() == nullptr) {
             showAnswer(); // with the worst problem so far
         }
     });
-    connect(document, &Document::assessed, this, [this, document] {
+    connect(&Checks::of(*document), &Checks::assessed, this, [this, document] {
         if (document->isLogDir()) {
             load();
         }
@@ -248,8 +250,8 @@ void PartitionsView::connectDocument()
             emit loadedChanged();
         }
     });
-    connect(document, &Document::replicasChecked, this, [this, document](const ReplicaNews& news) {
-        if (listed_ != document->checkedMap()) {
+    connect(&Checks::of(*document), &Checks::replicasChecked, this, [this, document](const ReplicaNews& news) {
+        if (listed_ != Checks::of(*document).checkedMap()) {
             return;
         }
         hasNewProblems_ = replicas_.update(news) || hasNewProblems_;
@@ -263,7 +265,7 @@ void PartitionsView::connectDocument()
 bool PartitionsView::isLoaded() const
 {
     const bool isReading = inventory_.isReading() || isListingSegments_;
-    return !context_.document.isLogDir() || (context_.document.isAssessed() && !isReading);
+    return !context_.document.isLogDir() || (context_.checks.isAssessed() && !isReading);
 }
 
 void PartitionsView::showFormerPage(bool former)
@@ -299,17 +301,17 @@ void PartitionsView::load()
     if (const CaseReplica* const open = document.openReplica()) {
         cameFrom_ = *open;
     }
-    if (!document.isLogDir() || document.checkedMap() == nullptr) {
+    if (!document.isLogDir() || context_.checks.checkedMap() == nullptr) {
         return;
     }
-    if (std::exchange(listed_, document.checkedMap()) != document.checkedMap()) {
+    if (std::exchange(listed_, context_.checks.checkedMap()) != context_.checks.checkedMap()) {
         replicas_.setCase(listed_);
     }
-    if (shown_.lock() != document.assessment() && hasPastedAnswer(document)) {
+    if (shown_.lock() != context_.checks.assessment() && hasPastedAnswer(document)) {
         answer_->scrollToTop();
     }
-    shown_ = document.assessment();
-    replicas_.setResult(document.hasSettings() ? leadersOf(*document.subject()) : nullptr, document.assessment());
+    shown_ = context_.checks.assessment();
+    replicas_.setResult(document.hasSettings() ? leadersOf(*document.subject()) : nullptr, context_.checks.assessment());
     hasNewProblems_ = true;
     inventory_.request();
     loadTopics();
@@ -383,7 +385,7 @@ void PartitionsView::listSegments(const std::string& dir)
         emit loadedChanged();
     };
     isListingSegments_ = true;
-    context_.document.run<Segments>(this, QStringLiteral("segments"), {}, list, show);
+    context_.jobs.run<Segments>(this, QStringLiteral("segments"), {}, list, show);
 }
 
 /// Without a `page`, a replica with a problem opens on its health, and all else on its records. A topic with a single
@@ -503,7 +505,7 @@ std::vector<std::string> PartitionsView::dirsToPlan() const
 bool PartitionsView::canPlan() const
 {
     const Document& document = context_.document;
-    const SharedAssessment result = document.assessment();
+    const SharedAssessment result = context_.checks.assessment();
     const bool anyProblem = result != nullptr && (!core::repairSteps(*result, core::isProblem).empty() ||
                                                   !core::partitionsNeedingReplica(*result).empty());
     return document.isOnDisk() && (!dirsToPlan().empty() || (document.scope() == Scope{} && anyProblem));

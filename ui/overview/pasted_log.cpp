@@ -4,7 +4,9 @@
 
 #include "core/case/server_log/log_story.h"
 #include "core/diagnosis/answer_types/log_answer.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 #include "ui/document/selection.h"
 #include "ui/widgets/help_topic.h"
 
@@ -13,7 +15,7 @@ namespace ui {
 bool answerPastedLog(const ViewContext& context, const QString& text, QWidget& widget)
 {
     Document& document = context.document;
-    if (!document.hasGlance() || document.isPrediction() || document.isWriting()) {
+    if (!document.hasGlance() || document.isPrediction() || Jobs::of(document).isWriting()) {
         return false;
     }
     // A partition that was opened alone has no Overview, and the help page checks just that partition.
@@ -25,7 +27,7 @@ bool answerPastedLog(const ViewContext& context, const QString& text, QWidget& w
     context.selection.visit({}, {}, QStringLiteral("overview"));
     document.setPastedLog(text.toStdString());
     QObject::connect(
-        &document, &Document::assessed, &widget,
+        &Checks::of(document), &Checks::assessed, &widget,
         [&document, &widget, text] {
             if (document.isLogDir() && !hasPastedAnswer(document)) {
                 showHelp(&widget, text);
@@ -37,7 +39,7 @@ bool answerPastedLog(const ViewContext& context, const QString& text, QWidget& w
 
 bool hasPastedAnswer(const Document& document)
 {
-    const SharedAssessment result = document.assessment();
+    const SharedAssessment result = Checks::of(document).assessment();
     return result != nullptr && std::ranges::any_of(result->answers, &core::LogAnswer::pasted);
 }
 

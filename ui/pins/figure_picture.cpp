@@ -1,8 +1,10 @@
 #include "ui/pins/figure_picture.h"
 
 #include <QBuffer>
+#include <QImageReader>
 #include <QPaintEngine>
 #include <QPainter>
+#include <QRegularExpression>
 #include <QSvgRenderer>
 
 #include <algorithm>
@@ -14,6 +16,7 @@ namespace {
 
 /// A report stretches a figure to the width of its page. A narrower picture gets room beside it instead.
 constexpr int kLeastFigureWidth = 900;
+constexpr int kMostFigureSide = 4096; // in points. A picture has up to two pixels for each
 
 } // namespace
 
@@ -29,6 +32,28 @@ std::string figureOfPicture(const QImage& picture)
                        R"(viewBox="0 0 {0} {2}" role="img">)"
                        R"(<image width="{1}" height="{2}" xlink:href="data:image/png;base64,{3}"/></svg>)",
                        width, size.width(), size.height(), png.data().toBase64().toStdString());
+}
+
+bool isFigureOfPicture(const std::string& svg)
+{
+    static const QRegularExpression head(QStringLiteral(
+        R"(^<svg xmlns="http://www\.w3\.org/2000/svg" xmlns:xlink="http://www\.w3\.org/1999/xlink" )"
+        R"re(viewBox="0 0 ([1-9]\d{2,3}) ([1-9]\d{0,3})" role="img"><image width="[1-9]\d{0,3}" height="\2" )re"
+        R"(xlink:href="data:image/png;base64,)"));
+    constexpr std::size_t kLongestHead = 300;
+    constexpr std::string_view kTail = R"("/></svg>)";
+
+    const QRegularExpressionMatch found = head.match(QString::fromStdString(svg.substr(0, kLongestHead)));
+    const int width = found.captured(1).toInt();
+    if (!found.hasMatch() || !svg.ends_with(kTail) || width > kMostFigureSide || found.captured(2).toInt() > width) {
+        return false;
+    }
+
+    const QByteArray encoded = QByteArray::fromStdString(svg).sliced(found.capturedEnd()).chopped(kTail.size());
+    auto decoded = QByteArray::fromBase64Encoding(encoded, QByteArray::AbortOnBase64DecodingErrors);
+    QBuffer png(&*decoded);
+    const QSize pixels = decoded ? QImageReader(&png, "png").size() : QSize();
+    return !pixels.isEmpty() && std::max(pixels.width(), pixels.height()) <= 2 * kMostFigureSide;
 }
 
 void drawFigure(QPainter& painter, const std::string& svg, const QRectF& area)
@@ -52,6 +77,24 @@ void drawFigure(QPainter& painter, const std::string& svg, const QRectF& area)
     onWhole.end();
     const QSize pixels = painter.deviceTransform().mapRect(area).size().toSize();
     painter.drawImage(area, whole.scaled(pixels, Qt::IgnoreAspectRatio, Qt::SmoothTransformation));
+}
+
+QImage figureImage(const std::string& svg, int width)
+{
+    QSvgRenderer renderer;
+    if (svg.empty() || !renderer.load(QByteArray::fromStdString(svg)) || renderer.viewBoxF().isEmpty()) {
+        return {};
+    }
+    const int margin = width / 50;
+    const QSizeF shape = renderer.viewBoxF().size();
+    const QSizeF size = shape * ((width - 2 * margin) / shape.width());
+
+    QImage image(width, qRound(size.height()) + 2 * margin, QImage::Format_ARGB32_Premultiplied);
+    image.fill(Qt::white);
+    QPainter painter(&image);
+    drawFigure(painter, svg, QRectF(QPointF(margin, margin), size));
+    painter.end();
+    return image;
 }
 
 } // namespace ui

@@ -8,6 +8,11 @@
 namespace ui {
 
 std::string figureOfPicture(const QImage& picture);
+/// Whether this is all that figureOfPicture() writes, around a PNG of a size that can be drawn.
+bool isFigureOfPicture(const std::string& svg);
+
+/// On white paper, whatever the theme.
+QImage figureImage(const std::string& svg, int width);
 /// For any figure of a report.
 void drawFigure(QPainter& painter, const std::string& svg, const QRectF& area);
 

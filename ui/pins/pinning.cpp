@@ -17,7 +17,7 @@ namespace ui {
 
 namespace {
 
-constexpr int kPinnedPixelsPerPoint = 2; // sharp in print, and still small enough for the settings
+constexpr int kPinnedPixelsPerPoint = 2; // sharp in print
 
 /// A chart can show record contents only at times, as the timeline does inside one batch. It then says so by a
 /// property.
@@ -53,6 +53,7 @@ void pinView(const ViewContext& context, const Pin& pin, const PinnedView& view)
     };
 
     Pin added = pin;
+    added.zone = zoneName();
     added.drawing.showsContents = showsContents;
     CaptionBar::ask(context, Pins::of(context.document).add(added, encode), view.parts.front()->window());
 }

@@ -7,6 +7,7 @@
 
 #include "ui/document/document.h"
 #include "ui/document/failing_disk.h"
+#include "ui/document/jobs.h"
 #include "ui/document/names.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/error_words.h"
@@ -73,7 +74,7 @@ HistoryDialog::HistoryDialog(Document& document, const Preferences& preferences,
 void HistoryDialog::load(const QString& outcome)
 {
     using Changes = std::vector<core::ChangeRecord>;
-    document_.run<Changes>(
+    Jobs::of(document_).run<Changes>(
         this, QStringLiteral("history"), QString(),
         [paths = paths_, root = backupRoot_](const core::RunContext&) -> core::Result<Changes> {
             const core::Status readable = core::requireReadableBackups(root);
@@ -148,7 +149,7 @@ void HistoryDialog::lookAhead()
     if (change == nullptr || outlook() != nullptr) {
         return;
     }
-    document_.run<core::ChangeOutlook>(
+    Jobs::of(document_).run<core::ChangeOutlook>(
         this, QStringLiteral("outlook"), QString(),
         [journal = change->journal](const core::RunContext& context) { return core::outlookOf(journal, context); },
         [this, journal = change->journal](const core::Result<core::ChangeOutlook>& result) {

@@ -12,7 +12,9 @@
 #include "core/remedy/repair/planner/offered_repairs.h"
 #include "ui/bytes/diff_panel.h"
 #include "ui/document/change_work.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 #include "ui/document/names.h"
 #include "ui/document/open_question.h"
 #include "ui/document/preferences.h"
@@ -114,17 +116,16 @@ void PlanView::connectDocument()
         connect(&document, chosen, this, &PlanView::takeSettings, Qt::QueuedConnection);
     }
     connect(&document.starts(), &Starts::contextChanged, this, &PlanView::takeSettings, Qt::QueuedConnection);
-    for (const auto progressed : {&Document::stageChanged, &Document::assessed}) {
-        connect(
-            &document, progressed, this, [this] { waiting_ ? makePlan() : refresh(); }, Qt::QueuedConnection);
-    }
+    const auto goOn = [this] { waiting_ ? makePlan() : refresh(); };
+    connect(&document, &Document::stageChanged, this, goOn, Qt::QueuedConnection);
+    connect(&context_.checks, &Checks::assessed, this, goOn, Qt::QueuedConnection);
 
-    connect(&document, &Document::jobFinished, this, &View::loadedChanged, Qt::QueuedConnection);
-    connect(&document, &Document::jobStarted, this, [this](JobHandle* job) {
+    connect(&context_.jobs, &Jobs::finished, this, &View::loadedChanged, Qt::QueuedConnection);
+    connect(&context_.jobs, &Jobs::started, this, [this](JobHandle* job) {
         if (state() == State::Executing && job_.isNull()) {
             job_ = job;
             connect(job, &JobHandle::progressed, &page_->progress(), &QProgressBar::setValue);
-        } else if (isRecord() && job_.isNull() && context_.document.isWriting()) { // an undo outdates the record
+        } else if (isRecord() && job_.isNull() && context_.jobs.isWriting()) { // an undo outdates the record
             emit context_.pages.hideRequested(objectName());
         }
     });
@@ -237,7 +238,7 @@ void PlanView::refresh()
     setAccessibleName(paragraphOf({page_->content().title, page_->content().subtitle}));
 
     const bool isAhead = state() == State::Planning || state() == State::Ready;
-    const bool asksForTopicId = isAhead && core::needsTopicId(way(), document.findings());
+    const bool asksForTopicId = isAhead && core::needsTopicId(way(), context_.checks.findings());
     page_->topicId().setVisible(asksForTopicId);
     if (asksForTopicId) {
         page_->topicId().setId(way().topicId, knownTopicId(way()));
@@ -440,12 +441,12 @@ void PlanView::loadStep()
     bytes_->view().setMessage(isOfDirectory ? tr("This step applies to the whole directory.") : QString());
     isComparingStep_ = step && !isOfDirectory && !bytes_->isHidden() && state() != State::Executing;
     if (!isComparingStep_) {
-        context_.document.stop(this, QStringLiteral("step"));
+        context_.jobs.stop(this, QStringLiteral("step"));
         return;
     }
 
     using Shared = std::shared_ptr<const core::Difference>;
-    context_.document.run<Shared>(
+    context_.jobs.run<Shared>(
         this, QStringLiteral("step"), QString(),
         [planned = facts_.planned, step, done = state() == State::Done ? journals_ : std::vector<std::string>()](
             const core::RunContext& context) { return ui::loadStep(planned, *step, done, context); },
@@ -465,7 +466,7 @@ void PlanView::loadStep()
 void PlanView::execute()
 {
     Document& document = context_.document;
-    if (!facts_.canExecute() || document.isWriting()) {
+    if (!facts_.canExecute() || Jobs::of(document).isWriting()) {
         return;
     }
     if (PlanStepsModel& steps = page_->files().steps(); steps.isChoosable()) { // the record is of what is done
@@ -478,7 +479,7 @@ void PlanView::execute()
     setState(State::Executing);
 
     // The document's job: closing the page must not stop what is being written.
-    document.run<ExecutedRepair>(
+    Jobs::of(document).run<ExecutedRepair>(
         &document, {QStringLiteral("write"), JobSlot::Writing},
         (way().isCopy() ? tr("Writing a copy of %1") : tr("Repairing %1")).arg(facts_.subject),
         [planned = facts_.planned, root = facts_.backupRoot](const core::RunContext& context)

@@ -76,6 +76,7 @@ private:
     core::RepairRequest advisedRequest() const;
     core::RepairRequest chosenRequest() const;
     void setCopies(std::vector<std::string> paths);
+    void recallCopies();
     void setAcceptsLoss(bool accepts);
     std::string knownTopicId(const core::RepairRequest& request) const;
     void setRepaired(const std::string& partition, bool isRepaired);
@@ -97,6 +98,7 @@ private:
     std::optional<core::RepairRequest> asked_; // nothing: the steps of the assessment
     std::string aim_;                         // the id of the finding to fix; empty: all
     std::vector<std::string> copies_;         // of other replicas
+    bool recallsCopies_ = true;               // from the case, once the check has ended
     std::optional<bool> acceptsLoss_;         // nothing: as asked for or advised
     std::optional<std::string> typedTopicId_; // nothing: as the files tell it
     std::set<std::string> leftOut_;           // partitions of the table

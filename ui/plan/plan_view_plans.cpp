@@ -7,8 +7,11 @@
 #include "core/remedy/repair/planner/offered_repairs.h"
 #include "ui/bytes/diff_panel.h"
 #include "ui/document/change_work.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
 #include "ui/document/extract.h"
+#include "ui/document/jobs.h"
+#include "ui/plan/kept_copies.h"
 #include "ui/plan/plan_files.h"
 #include "ui/plan/plan_page.h"
 #include "ui/plan/plan_strips.h"
@@ -32,6 +35,7 @@ void PlanView::setRequest(std::optional<core::RepairRequest> request)
     asked_ = std::move(request);
     aim_.clear();
     copies_ = asked_ ? asked_->replicas : std::vector<std::string>();
+    recallsCopies_ = true;
     acceptsLoss_.reset();
     leftOut_.clear();
     typedTopicId_.reset();
@@ -73,7 +77,7 @@ bool PlanView::isOfCase(const core::RepairRequest& request) const
     if (!document.hasGlance() || document.glance().opened.logDirs == nullptr || !isStaged(request)) {
         return false;
     }
-    const SharedAssessment checked = document.assessment();
+    const SharedAssessment checked = context_.checks.assessment();
     const bool replicasDiffer = checked != nullptr && !checked->replicas.empty();
     return document.isLogDir() || (request.ids.empty() ? replicasDiffer : core::restoresFromReplicas(request));
 }
@@ -95,7 +99,7 @@ std::vector<const core::Step*> PlanView::advisedSteps() const
 {
     const Document& document = context_.document;
     const SharedAssessment checked =
-        wholeCase_ && document.caseAssessment() ? document.caseAssessment() : document.assessment();
+        wholeCase_ && context_.checks.caseAssessment() ? context_.checks.caseAssessment() : context_.checks.assessment();
     const std::set<std::string> names = document.isLogDir() ? casePartitions() : std::set<std::string>();
     const auto concerns = [&](const core::Finding& each) {
         return (aim_.empty() || each.id == aim_) && (names.empty() || names.contains(core::lastName(each.partition())));
@@ -112,7 +116,7 @@ core::RepairRequest PlanView::advisedRequest() const
         core::RepairRequest request{.verb = core::RepairRequest::Verb::Findings,
                                     .ids = aim_.empty() ? std::set<std::string>() : std::set{aim_}};
         request.lossless =
-            document.isLogDir() || isOfCase(request) || (aim_.empty() && core::anyLacksRecords(document.findings()));
+            document.isLogDir() || isOfCase(request) || (aim_.empty() && core::anyLacksRecords(Checks::of(document).findings()));
         return request;
     }
 
@@ -139,7 +143,7 @@ core::RepairRequest PlanView::chosenRequest() const
     if (isStaged(request)) {
         request = core::withChoices(request, copies_, acceptsLoss_.value_or(request.acceptLoss));
     }
-    if (core::needsTopicId(request, context_.document.findings())) {
+    if (core::needsTopicId(request, context_.checks.findings())) {
         request.topicId = typedTopicId_ ? *typedTopicId_ : knownTopicId(request);
     }
     return request;
@@ -149,9 +153,27 @@ core::RepairRequest PlanView::chosenRequest() const
 void PlanView::setCopies(std::vector<std::string> paths)
 {
     if (paths != copies_ && state() != State::Executing) {
+        forgetRemovedCopies(context_.document, copies_, paths);
         copies_ = std::move(paths);
         acceptsLoss_ = copies_.empty() ? std::nullopt : std::optional(false);
         makePlan();
+    }
+}
+
+/// A plan never offers to discard records that a copy of the user's is known to restore.
+void PlanView::recallCopies()
+{
+    const SharedAssessment checked = context_.checks.assessment();
+    if (checked == nullptr || !copies_.empty() || !isStaged(asked_ ? *asked_ : advisedRequest())) {
+        return;
+    }
+    const std::set<std::string> planned = context_.document.isLogDir() ? casePartitions() : std::set<std::string>();
+    copies_ = keptCopies(context_.document, checked->findings, [&](const core::Finding& finding) {
+        return (aim_.empty() || finding.id == aim_) &&
+               (planned.empty() || planned.contains(core::lastName(finding.partition())));
+    });
+    if (!copies_.empty()) {
+        acceptsLoss_ = false;
     }
 }
 
@@ -184,7 +206,7 @@ void PlanView::setRepaired(const std::string& partition, bool isRepaired)
 std::vector<std::string> PlanView::plannedDirs() const
 {
     std::vector<std::string> dirs = context_.pages.repairDirs();
-    const SharedAssessment checked = context_.document.assessment();
+    const SharedAssessment checked = context_.checks.assessment();
     if (leftOut_.empty() || checked == nullptr) {
         return dirs;
     }
@@ -204,7 +226,7 @@ std::vector<std::string> PlanView::plannedDirs() const
 /// The rows are those of the answer. Once there is a plan, they say what it makes of the records, with its copies.
 void PlanView::showTable()
 {
-    const SharedAssessment checked = context_.document.assessment();
+    const SharedAssessment checked = context_.checks.assessment();
     std::vector<core::LossRow> rows;
     if (checked != nullptr && context_.document.isLogDir() && !asked_ && aim_.empty() && isStaged(way())) {
         rows = core::leadOf(*checked).table.rows;
@@ -237,7 +259,7 @@ void PlanView::showTable()
 std::string PlanView::knownTopicId(const core::RepairRequest& request) const
 {
     const Document& document = context_.document;
-    const std::string told = core::proposedTopicId(request, document.findings());
+    const std::string told = core::proposedTopicId(request, context_.checks.findings());
     const core::PartitionDir* partition = document.partition();
     if (!told.empty() || document.cluster() == nullptr || partition == nullptr || !partition->name) {
         return told;
@@ -262,7 +284,7 @@ PlanSource PlanView::source() const
     if (isOfCase(way())) {
         source.ofCase = casePartitions();
         source.subject = document.wholeCase();
-        source.found = source.found != nullptr && document.usesCaseAssessment() ? document.caseAssessment() : nullptr;
+        source.found = source.found != nullptr && context_.checks.usesCaseAssessment() ? context_.checks.caseAssessment() : nullptr;
     } else if (document.isLogDir()) {
         source.dirs = plannedDirs();
     }
@@ -287,7 +309,7 @@ QString PlanView::whyNoPlan() const
     if (document.isPrediction()) {
         return tr("this is a simulation of the log directory after startup; it does not exist on disk");
     }
-    return document.isAssessed() && !document.hasSettings() ? tr("the check was stopped") : QString();
+    return context_.checks.isAssessed() && !document.hasSettings() ? tr("the check was stopped") : QString();
 }
 
 void PlanView::makePlan()
@@ -318,12 +340,15 @@ void PlanView::makePlan()
         setState(State::Failed);
         return;
     }
-    waiting_ = !document.isAssessed() && (way().verb == core::RepairRequest::Verb::Findings || !document.hasSettings());
+    waiting_ = !context_.checks.isAssessed() && (way().verb == core::RepairRequest::Verb::Findings || !document.hasSettings());
     if (waiting_) {
         setState(State::Planning);
         return;
     }
 
+    if (std::exchange(recallsCopies_, false)) {
+        recallCopies();
+    }
     facts_.request = chosenRequest();
     facts_.isLossAdvised =
         copies_.empty() && // the check has not seen them
@@ -331,7 +356,7 @@ void PlanView::makePlan()
     setState(State::Planning);
     focusFiles();
     core::Spool::offerFolder(facts_.backupRoot);
-    document.run<PlannedRepair>(this, QStringLiteral("plan"), tr("Planning the repair"),
+    context_.jobs.run<PlannedRepair>(this, QStringLiteral("plan"), tr("Planning the repair"),
                                 std::bind_front(ui::makePlan, source(), way()),
                                 [this, round = round_](const core::Result<PlannedRepair>& result) {
                                     if (round == round_) {
@@ -350,6 +375,9 @@ void PlanView::takePlan(const core::Result<PlannedRepair>& result)
         return;
     }
     facts_.planned = result.value();
+    if (!copies_.empty() && !way().acceptLoss) {
+        keepCopies(context_.document, facts_.planned.plans(), copies_);
+    }
     facts_.state = State::Ready;
     page_->files().steps().setPlan(facts_.planned.plan,
                                    isChoosable(*plan()) && way().verb == core::RepairRequest::Verb::Rebuild,
@@ -381,7 +409,7 @@ void PlanView::checkOutcome()
         return;
     }
 
-    context_.document.run<core::PlanOutcome>(
+    context_.jobs.run<core::PlanOutcome>(
         this, QStringLiteral("outcome"), tr("Checking the result of the plan"),
         [source = source(), plan = std::move(chosen), parts = facts_.planned.parts](const core::RunContext& context) {
             return planOutcome(source, parts != nullptr ? std::span(*parts) : std::span(&plan, 1), context);
@@ -400,7 +428,7 @@ void PlanView::checkNow()
     if (state() != State::Ready || !facts_.hasWork()) {
         return;
     }
-    context_.document.run<Preflight>(
+    context_.jobs.run<Preflight>(
         this, QStringLiteral("preflight"), QString(),
         [planned = facts_.planned, root = backupRootOf(context_.preferences)](
             const core::RunContext&) -> core::Result<Preflight> { return checkPlan(planned, root); },

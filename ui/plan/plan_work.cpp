@@ -20,6 +20,7 @@
 #include "core/report/plan/summarize_plans.h"
 #include "core/storage/damage/header_patch.h"
 #include "ui/document/change_work.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
 #include "ui/plan/plan_case_work.h"
 
@@ -51,7 +52,7 @@ PlanSource planSourceOf(const Document& document, std::string backupRoot)
         source.dirs = {source.partition->dir};
     }
     source.subject = document.subject();
-    source.found = document.isOutdated() ? nullptr : document.assessment();
+    source.found = document.isOutdated() ? nullptr : Checks::of(document).assessment();
     source.backupRoot = std::move(backupRoot);
     return source;
 }

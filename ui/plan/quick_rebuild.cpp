@@ -15,8 +15,10 @@
 #include "core/remedy/repair/planner/offered_repairs.h"
 #include "core/report/indexes/index_health.h"
 #include "ui/document/change_work.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
 #include "ui/document/failing_disk.h"
+#include "ui/document/jobs.h"
 #include "ui/document/shown_account.h"
 #include "ui/plan/plan_work.h"
 #include "ui/widgets/error_words.h"
@@ -84,12 +86,12 @@ QuickRebuild::QuickRebuild(const ViewContext& context, QWidget* page)
     : QObject(page)
     , context_(context)
 {
-    connect(&context.document, &Document::jobStarted, this, [this] {
-        if (context_.document.isWriting()) { // changes are undone in reverse order
+    connect(&context.jobs, &Jobs::started, this, [this] {
+        if (context_.jobs.isWriting()) { // changes are undone in reverse order
             forget();
         }
     });
-    connect(&context.document, &Document::assessed, this, &QuickRebuild::changed);
+    connect(&context.checks, &Checks::assessed, this, &QuickRebuild::changed);
     connect(&context.document, &Document::glanceReady, this, [this] {
         if (pathOnDisk(context_.document) != path_) {
             forget();
@@ -117,7 +119,7 @@ bool QuickRebuild::allows(const core::Finding& finding) const
     }
 
     // Indexes are built from valid batches, so the log of the segment has to be repaired first.
-    const std::vector<core::Finding>& all = document.findings();
+    const std::vector<core::Finding>& all = context_.checks.findings();
     const auto corruptsItsLog = [&finding](const core::Finding& each) {
         return each.segment == finding.segment && each.dir == finding.dir && each.has(core::Trait::CorruptLog) &&
                core::isProblem(each);
@@ -133,7 +135,7 @@ bool QuickRebuild::allows(const core::Finding& finding) const
                each.repair.verb == core::RepairVerb::RebuildTxnIndex;
     };
     return isRebuild(finding) &&
-           std::ranges::none_of(document.verdict().incidents, [&](const core::Incident& incident) {
+           std::ranges::none_of(context_.checks.verdict().incidents, [&](const core::Incident& incident) {
                return !isRebuild(all[incident.fix]) && std::ranges::any_of(incident.related, [&](std::size_t i) {
                    return all[i].id == finding.id && all[i].file == finding.file;
                });
@@ -143,7 +145,7 @@ bool QuickRebuild::allows(const core::Finding& finding) const
 RebuildOffer QuickRebuild::offerAmong(std::set<std::string> ids) const
 {
     // A repair takes all findings of an id, so one that needs a plan bars the others.
-    const std::vector<core::Finding>& findings = context_.document.findings();
+    const std::vector<core::Finding>& findings = context_.checks.findings();
     for (const core::Finding& finding : findings) {
         if (ids.contains(finding.id) && core::isProblem(finding) && !allows(finding)) {
             ids.erase(finding.id);
@@ -162,7 +164,7 @@ RebuildOffer QuickRebuild::offerAmong(std::set<std::string> ids) const
 RebuildOffer QuickRebuild::offerForIndexes() const
 {
     std::set<std::string> ids;
-    for (const core::Finding& finding : context_.document.findings()) {
+    for (const core::Finding& finding : context_.checks.findings()) {
         if (core::indexFileOf(finding.file) && core::isProblem(finding)) {
             ids.insert(finding.id);
         }
@@ -173,13 +175,13 @@ RebuildOffer QuickRebuild::offerForIndexes() const
 RebuildOffer QuickRebuild::offerForAll() const
 {
     const Document& document = context_.document;
-    if (document.partition() == nullptr || !document.isAssessed()) {
+    if (document.partition() == nullptr || !context_.checks.isAssessed()) {
         return {};
     }
     std::set<std::string> ids;
-    for (const core::Incident& incident : document.verdict().incidents) {
-        if (incident.kind == core::Incident::Kind::Problem && incident.fix < document.findings().size()) {
-            ids.insert(document.findings()[incident.fix].id);
+    for (const core::Incident& incident : context_.checks.verdict().incidents) {
+        if (incident.kind == core::Incident::Kind::Problem && incident.fix < context_.checks.findings().size()) {
+            ids.insert(context_.checks.findings()[incident.fix].id);
         }
     }
     const RebuildOffer offer = offerAmong(ids);
@@ -198,7 +200,7 @@ void QuickRebuild::tell(std::optional<core::ChangeRecord> rebuilt, const QString
 void QuickRebuild::start(std::set<std::string> ids)
 {
     Document& document = context_.document;
-    if (ids.empty() || document.isWriting()) {
+    if (ids.empty() || Jobs::of(document).isWriting()) {
         return;
     }
     if (redirected_) {
@@ -209,7 +211,7 @@ void QuickRebuild::start(std::set<std::string> ids)
     path_ = pathOnDisk(document);
     const core::RepairRequest request{
         .verb = core::RepairRequest::Verb::Findings, .ids = std::move(ids), .lossless = true};
-    document.run<RebuildAttempt>(
+    Jobs::of(document).run<RebuildAttempt>(
         &document, {QStringLiteral("write.rebuild"), JobSlot::Writing}, tr("Rebuilding indexes"),
         std::bind_front(planAndExecute, planSourceOf(document, backupRootOf(context_.preferences)), request),
         [&document, request, self = QPointer<QuickRebuild>(this)](const core::Result<RebuildAttempt>& result) {
@@ -231,7 +233,7 @@ void QuickRebuild::start(std::set<std::string> ids)
 void QuickRebuild::undo()
 {
     const std::optional<core::ChangeRecord> change = rebuilt_;
-    if (!change || context_.document.isWriting()) {
+    if (!change || context_.jobs.isWriting()) {
         return;
     }
     endChange(context_.document, ChangeEnd::Undo, *change, backupRootOf(context_.preferences),

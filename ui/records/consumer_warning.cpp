@@ -4,6 +4,7 @@
 
 #include "core/broker/fetch/effect_text.h"
 #include "core/diagnosis/incidents/consumer_effects.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
 #include "ui/document/scope_records.h"
 #include "ui/widgets/words.h"
@@ -22,7 +23,7 @@ ConsumerWarning::ConsumerWarning(Document& document, QWidget* parent)
 {
     setObjectName(QStringLiteral("log.consumerWarning"));
     connect(&document, &Document::glanceReady, this, &ConsumerWarning::showDifferences, Qt::QueuedConnection);
-    connect(&document, &Document::assessed, this, &ConsumerWarning::showDifferences);
+    connect(&Checks::of(document), &Checks::assessed, this, &ConsumerWarning::showDifferences);
 }
 
 void ConsumerWarning::setApplies(bool applies)
@@ -35,7 +36,7 @@ void ConsumerWarning::setApplies(bool applies)
 void ConsumerWarning::showDifferences()
 {
     clear();
-    const SharedAssessment assessment = applies_ ? document_.assessment() : nullptr;
+    const SharedAssessment assessment = applies_ ? Checks::of(document_).assessment() : nullptr;
     if (assessment == nullptr) {
         return;
     }

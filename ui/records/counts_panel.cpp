@@ -10,6 +10,8 @@
 
 #include "core/records/counts/countable_fields.h"
 #include "ui/document/document.h"
+#include "ui/document/following.h"
+#include "ui/document/jobs.h"
 #include "ui/document/listed_query.h"
 #include "ui/document/names.h"
 #include "ui/document/scope_records.h"
@@ -112,8 +114,8 @@ CountsPanel::CountsPanel(const ViewContext& context, QWidget* parent)
         }
         forgetCounts(true);
     });
-    for (const auto grew : {&Document::logGrew, &Document::topicLogsChanged}) {
-        connect(&context.document, grew, this, [this] {
+    for (const auto grew : {&Following::logGrew, &Following::topicLogsChanged}) {
+        connect(&context.following, grew, this, [this] {
             hasGrown_ = step_ != Step::None || ofListed_ != nullptr || ofAll_ != nullptr;
             note_->setText(note());
         });
@@ -157,7 +159,7 @@ void CountsPanel::goOn()
 {
     if (!isVisible() || !context_.document.hasGlance()) {
         step_ = Step::None;
-        context_.document.stop(this, QStringLiteral("counts"));
+        context_.jobs.stop(this, QStringLiteral("counts"));
     } else if (step_ == Step::None && !isStopped_) {
         if (!hasReadFields_ || !field_) {
             readFields();
@@ -171,7 +173,7 @@ void CountsPanel::goOn()
 void CountsPanel::readFields()
 {
     step_ = Step::Fields;
-    context_.document.run<core::CountableFields>(
+    context_.jobs.run<core::CountableFields>(
         this, QStringLiteral("counts"), QString(),
         [list = ScopeRecords::of(context_.document).list()](const core::RunContext& context) {
             return core::Result<core::CountableFields>(core::countableFieldsOf(*list, context));
@@ -195,13 +197,13 @@ void CountsPanel::count(Step step)
 {
     if (step == Step::All && ofAll_ != nullptr) { // the list has all records again
         ofListed_ = ofAll_;
-        context_.document.stop(this, QStringLiteral("counts"));
+        context_.jobs.stop(this, QStringLiteral("counts"));
         return;
     }
 
     step_ = step;
     const bool isOfAll = step == Step::All;
-    context_.document.run<SharedCounts>(
+    context_.jobs.run<SharedCounts>(
         this, QStringLiteral("counts"), QString(),
         [list = ScopeRecords::of(context_.document).shownList(),
          query = isOfAll ? listed_.ofAllRecords() : listed_.query(), field = field_.value_or(core::CountedField()),

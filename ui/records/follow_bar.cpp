@@ -11,6 +11,9 @@
 
 #include <limits>
 
+#include "ui/document/batch_indexes.h"
+#include "ui/document/following.h"
+#include "ui/document/jobs.h"
 #include "ui/document/selected_unit.h"
 #include "ui/widgets/answer_line.h"
 #include "ui/widgets/item_menu.h"
@@ -96,11 +99,11 @@ void FollowBar::setFollowing(bool on)
     paused_ = false;
     events_.clear();
     warning_ = {};
-    if (on && document.canFollow() && document.isLogDir()) {
+    if (on && context_.following.isPossible() && document.isLogDir()) {
         topicWatch_.emplace(document);
         path_ = document.place();
         timer_.start();
-    } else if (on && document.canFollow()) {
+    } else if (on && context_.following.isPossible()) {
         follower_.emplace(*document.partition(), document.glance().logEnd);
         path_ = document.placePath();
         batches_ = 0;
@@ -109,7 +112,7 @@ void FollowBar::setFollowing(bool on)
         timer_.start();
         selectEnd();
     }
-    document.setFollowing(isOn());
+    context_.following.setOn(isOn());
     setVisible(isOn());
     retranslate();
 }
@@ -120,7 +123,7 @@ void FollowBar::setPaused(bool paused)
         return;
     }
     retranslate();
-    if (!paused && context_.document.canFollow()) {
+    if (!paused && context_.following.isPossible()) {
         selectEnd();
         emit resumed();
     }
@@ -137,12 +140,12 @@ void FollowBar::poll()
     }
 
     // If the document has gone to another partition, resumeAfterReload() ends the following.
-    if (polling_ || document.stage() == Document::Stage::Opening || document.isLogDir() || !document.canFollow() ||
-        document.placePath() != path_) {
+    if (polling_ || document.stage() == Document::Stage::Opening || document.isLogDir() ||
+        !Following::of(document).isPossible() || document.placePath() != path_) {
         return;
     }
 
-    if (reloadDue_ && !document.isWriting()) {
+    if (reloadDue_ && !Jobs::of(document).isWriting()) {
         reloadDue_ = false;
         kept_ = paused_ ? std::optional(context_.selection.current()) : std::nullopt;
         document.reloadChangedFiles();
@@ -151,14 +154,14 @@ void FollowBar::poll()
 
     // New batches are added to the batch index of the active segment, so the poll waits for that.
     const core::Offset active = document.partition()->segments.back().base;
-    const auto index = document.batchIndex(active);
-    const bool isIndexing = index == nullptr ? !document.isUnreadable(active) : !index->complete;
+    const auto index = BatchIndexes::of(document).find(active);
+    const bool isIndexing = index == nullptr ? !BatchIndexes::of(document).isUnreadable(active) : !index->complete;
     if (isIndexing) {
         return;
     }
 
     polling_ = true;
-    document.run<FollowPoll>(
+    Jobs::of(document).run<FollowPoll>(
         this, QStringLiteral("follow"), QString(),
         [follower = *follower_, active, known = index != nullptr ? index : std::make_shared<const BatchIndex>()](
             const core::RunContext& context) { return pollOnce(follower, active, *known, context); },
@@ -198,7 +201,7 @@ void FollowBar::apply(const FollowPoll& polled)
         // A log that ended below its high watermark was reported as missing records. Check again once they are back.
         const std::optional<core::Offset> watermark = context_.document.partition()->highWatermark;
         reloadDue_ = context_.document.glance().logEnd < watermark && polled.last.nextOffset() >= watermark;
-        context_.document.extendActiveSegment(polled.last, polled.index);
+        context_.following.extendActiveSegment(polled.last, polled.index);
         if (!paused_) {
             selectEnd();
         }
@@ -209,14 +212,14 @@ void FollowBar::resumeAfterReload()
 {
     const Document& document = context_.document;
     const std::optional<Selection> kept = std::exchange(kept_, std::nullopt);
-    if (topicWatch_ && (!document.isLogDir() || !document.canFollow() || document.place() != path_)) {
+    if (topicWatch_ && (!document.isLogDir() || !context_.following.isPossible() || document.place() != path_)) {
         setFollowing(false);
     }
     if (!follower_) {
         return;
     }
 
-    if (document.isLogDir() || !document.canFollow() || document.placePath() != path_) {
+    if (document.isLogDir() || !context_.following.isPossible() || document.placePath() != path_) {
         setFollowing(false);
     } else if (startedStale_) {
         setFollowing(true);

@@ -4,6 +4,7 @@
 #include "ui/records/latest_per_key.h"
 
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 #include "ui/document/scope_records.h"
 #include "ui/document/selection.h"
 #include "ui/widgets/banner.h"
@@ -21,10 +22,10 @@ constexpr QSize kUntilFieldSize(200, 24);
 /// A time of day alone means that of `day`.
 std::optional<core::TimestampMs> typedMoment(const QString& typed, std::optional<core::TimestampMs> day)
 {
-    if (const GoTarget target = parseGo(typed, isLocalZone()); target.kind == GoTarget::Kind::Time) {
+    if (const GoTarget target = parseGo(typed, shownZone()); target.kind == GoTarget::Kind::Time) {
         return core::TimestampMs{target.number};
     }
-    const core::ShownZone zone = isLocalZone() ? core::ShownZone::Local : core::ShownZone::Utc;
+    const core::ShownZone& zone = shownZone();
     const std::optional<core::TimeCondition> time = core::parseShownTime(typed.toStdString(), zone);
     const bool isRange = typed.contains(u"..");
     return time && time->everyDay && !isRange && day ? std::optional(time->startOnDayOf(*day)) : std::nullopt;
@@ -96,7 +97,7 @@ void LatestPerKey::forget()
     searched_.reset();
     records_.reset();
     if (std::exchange(isSearching_, false)) { // an empty job stops the one in its slot
-        context_.document.run<bool>(
+        context_.jobs.run<bool>(
             this, QStringLiteral("latest"), QString(), [](const core::RunContext&) { return true; },
             [](const core::Result<bool>&) {});
     }
@@ -110,7 +111,7 @@ void LatestPerKey::search(const Options& options)
     isSearching_ = true;
     obstacle_ = tr("Finding the latest record of each key…");
 
-    context_.document.run<Found>(
+    context_.jobs.run<Found>(
         this, QStringLiteral("latest"), tr("Finding the latest records"),
         [list = ScopeRecords::of(context_.document).list(), options](const core::RunContext& context) {
             return core::findLatestRecords(*list, {.until = options.first, .stopsAtCorruption = options.second},

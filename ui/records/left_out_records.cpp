@@ -6,7 +6,9 @@
 
 #include "core/base/escape.h"
 #include "core/diagnosis/listing/left_out_offsets.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 #include "ui/document/shown_topic.h"
 #include "ui/widgets/widgets.h"
 #include "ui/widgets/words.h"
@@ -76,7 +78,7 @@ LeftOutRecords::LeftOutRecords(Document& document, QWidget* parent)
         find();
     };
     connect(&document, &Document::settingsReady, this, findAgain);
-    connect(&document, &Document::assessed, this, findAgain);
+    connect(&Checks::of(document), &Checks::assessed, this, findAgain);
 }
 
 void LeftOutRecords::forget()
@@ -95,7 +97,7 @@ void LeftOutRecords::find()
     // A file at the top of a log dir has no records.
     const bool hasPartitions = document_.isLogDir() || document_.partition() != nullptr;
     isLoading_ = hasPartitions && !topicInView(document_).empty();
-    document_.run<LeftOutNotes>(
+    Jobs::of(document_).run<LeftOutNotes>(
         this, QStringLiteral("leftOut"), QString(),
         [reader = document_.scopeReader(), hasPartitions](const core::RunContext& context) {
             return hasPartitions ? findLeftOut(reader, {}, context) : LeftOutNotes();

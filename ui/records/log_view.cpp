@@ -17,6 +17,9 @@
 #include "core/storage/segment/record_scan.h"
 #include "ui/bytes/byte_rows_page.h"
 #include "ui/bytes/match_stepper.h"
+#include "ui/document/checks.h"
+#include "ui/document/following.h"
+#include "ui/document/jobs.h"
 #include "ui/document/listed_query.h"
 #include "ui/document/log_steps.h"
 #include "ui/document/names.h"
@@ -63,11 +66,6 @@ constexpr int kTypingPauseMs = 250;
 constexpr int kMostReadingLines = 2;
 constexpr int kWidthForOneRow = 1060; // of the filter and all buttons
 constexpr int kWidthForFullNames = 780; // of the switches
-
-core::ShownZone zoneOfRows()
-{
-    return isLocalZone() ? core::ShownZone::Local : core::ShownZone::Utc;
-}
 
 QIcon switchIcon(bool on, const QSize& size, qreal dpr)
 {
@@ -202,7 +200,7 @@ LogView::LogView(const ViewContext& context, QWidget* parent)
     connect(
         &context.preferences, &Preferences::changed, this,
         [this] {
-            if (zone_ != zoneOfRows()) {
+            if (zone_ != shownZone()) {
                 restart();
             }
         },
@@ -332,11 +330,11 @@ bool LogView::isDeletedSelected() const
 /// They are about the list. Follow stays beside the bytes while it is on, so that it can be turned off.
 void LogView::showSwitches()
 {
-    const bool isFollowing = context_.document.isFollowing();
+    const bool isFollowing = context_.following.isOn();
     filter_->setPlaceholderText(showsBytes_ ? tr("Search the bytes for text or x:00ff, or filter: key = A-17…")
                                             : tr("Search or filter: refund, key = A-17, 14:32…"));
     followButton_->setChecked(isFollowing);
-    followButton_->setVisible(isFollowing || (context_.document.canFollow() && !showsBytes_));
+    followButton_->setVisible(isFollowing || (context_.following.isPossible() && !showsBytes_));
     committedButton_->setChecked(chosenRows() == ListRows::ReadCommitted);
     committedButton_->setVisible(!showsBytes_);
     latestButton_->setVisible(!showsBytes_);
@@ -376,7 +374,7 @@ void LogView::nameSwitches()
                                    ? tr("Also list the deleted records that are still on disk")
                                    : tr("Turn off the other switches first. No consumer gets deleted records."));
 
-    const QString whyNoLatest = context_.document.isFollowing() ? tr("Turn off Follow first. This reads the whole log.")
+    const QString whyNoLatest = context_.following.isOn() ? tr("Turn off Follow first. This reads the whole log.")
                                                                 : tr("Choose a topic first.");
     latestButton_->setToolTip(latestButton_->isEnabled() ? tr("Only the latest committed record of each key")
                                                          : whyNoLatest);
@@ -472,7 +470,7 @@ void LogView::connectList()
         }
     });
     connect(table_->findChild<RecordDelegate*>(), &RecordDelegate::linkClicked, this, &LogView::showIntactCopy);
-    connect(&context_.document, &Document::verdictChanged, table_->viewport(), qOverload<>(&QWidget::update));
+    connect(&context_.checks, &Checks::verdictChanged, table_->viewport(), qOverload<>(&QWidget::update));
     connect(&Pins::of(context_.document), &Pins::changed, table_->viewport(), qOverload<>(&QWidget::update));
     connect(&ScopeRecords::of(context_.document), &ScopeRecords::replicasChanged, this, &LogView::changeReplicas);
     connect(table_, &RowTable::rowHovered, this, [this](const QModelIndex& index) {
@@ -502,14 +500,14 @@ void LogView::connectList()
 /// Going to any record but the newest pauses following, and scrolling back to the end resumes it.
 void LogView::connectFollowing()
 {
-    connect(&context_.document, &Document::followingChanged, this, &LogView::takeFollowing);
-    connect(&context_.document, &Document::topicLogsChanged, this, [this] {
+    connect(&context_.following, &Following::switched, this, &LogView::takeFollowing);
+    connect(&context_.following, &Following::topicLogsChanged, this, [this] {
         hasOldTopicRows_ = true;
         renewTopicRows();
     });
     connect(model_, &RecordListModel::readFinished, this, &LogView::renewTopicRows);
     connect(followBar_, &FollowBar::resumed, this, &LogView::renewTopicRows);
-    connect(&context_.document, &Document::logGrew, this, [this] {
+    connect(&context_.following, &Following::logGrew, this, [this] {
         model_->extend();
         matches_.countAgain();
     });
@@ -743,7 +741,7 @@ void LogView::changeReplicas()
         return;
     }
     keeping_ = true;
-    context_.document.run<Selection>(
+    context_.jobs.run<Selection>(
         this, QStringLiteral("kept"), QString(),
         [list = records.list(), number = *partition,
          offset = *was.offset](const core::RunContext& context) -> core::Result<Selection> {
@@ -764,7 +762,7 @@ void LogView::applyListing(bool keepSelection)
 {
     typing_.stop();
     const bool isNewSearch = std::exchange(search_, filter_->text().toStdString()) != filter_->text().toStdString();
-    zone_ = zoneOfRows();
+    zone_ = shownZone();
     if (isNewSearch) {
         checked_.reset();
     }
@@ -897,7 +895,7 @@ void LogView::checkSearch(core::ParsedBatchFilter parsed)
     }
 
     checksSearch_ = true;
-    context_.document.run<core::ParsedBatchFilter>(
+    context_.jobs.run<core::ParsedBatchFilter>(
         this, QStringLiteral("searchCheck"), QString(),
         [list = ScopeRecords::of(context_.document).list(), parsed, search = search_,
          zone = zone_](const core::RunContext& context) -> core::Result<core::ParsedBatchFilter> {
@@ -940,7 +938,7 @@ void LogView::lookForOtherReading(bool wanted)
         return;
     }
     seeksOtherReading_ = true;
-    context_.document.run<Found>(
+    context_.jobs.run<Found>(
         this, QStringLiteral("otherReading"), QString(),
         [list = ScopeRecords::of(context_.document).list(), filter = model_->listing().query.filter, search = search_,
          zone = zone_, wanted](const core::RunContext& context) -> core::Result<Found> {
@@ -951,7 +949,7 @@ void LogView::lookForOtherReading(bool wanted)
             seeksOtherReading_ = false;
             const Found reading = found ? found.value() : Found();
             // A log that is followed can yet get the records that were asked for.
-            if (reading && reading->isLikelier && !context_.document.isFollowing()) {
+            if (reading && reading->isLikelier && !context_.following.isOn()) {
                 replaceSearch({.fault = reading->advice, .meant = reading->search});
             } else {
                 otherReading_ = reading;
@@ -1052,7 +1050,7 @@ QString LogView::countSentence() const
     }
 
     // While following, the last count stands until the next, or the line would flicker with each new batch.
-    const bool isCounting = matches_.state() == State::Counting && (number == 0 || !context_.document.isFollowing());
+    const bool isCounting = matches_.state() == State::Counting && (number == 0 || !context_.following.isOn());
     if (isCounting && matches_.isFiltered()) {
         return number == 0 ? tr("Filtering…") : tr("%Ln match(es) so far…", nullptr, number);
     }
@@ -1245,7 +1243,7 @@ void LogView::followSelection()
 void LogView::chooseMatch()
 {
     const int row = std::min(table_->firstInView(), model_->rowCount() - 1);
-    if (isVisible() && !table_->currentIndex().isValid() && !context_.document.isFollowing()) {
+    if (isVisible() && !table_->currentIndex().isValid() && !context_.following.isOn()) {
         table_->markRow(row);
         choose(table_->currentIndex());
     }

@@ -209,7 +209,7 @@ private:
     core::Text reading_;                             // how it was understood
     std::optional<core::OtherReading> otherReading_; // one with matches, if the filter has none
     std::string searchTopic_;                        // in view when the filter was typed; empty: several
-    core::ShownZone zone_ = core::ShownZone::Utc;    // in which the filter was read
+    core::ShownZone zone_ = {};    // in which the filter was read
     bool sortsForFilter_ = false;                    // the filter, and not the user, has sorted the list
     bool checksSearch_ = false;
     bool clearsTime_ = false;

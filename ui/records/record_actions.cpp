@@ -2,7 +2,7 @@
 // then copies the text, sets the filter of the Records page, or reports the written file. To "follow" a key, a producer
 // or a transaction is to filter by it.
 //
-// Document::run() does its first function on a worker and the second on the GUI thread. A new job stops an older one of
+// Jobs::run() does its first function on a worker and the second on the GUI thread. A new job stops an older one of
 // the same receiver and slot name. "Above the partitions" (Document::isLogDir()) the list has the records of several
 // partitions. A Glance is the document's first, quick reading of what was opened. A ListPlace is {partition, segment,
 // batch position, record index, position to walk from}. A gap is a part of the log that could not be searched.
@@ -26,7 +26,9 @@
 #include "core/storage/damage/offset_doubts.h"
 #include "core/storage/damage/unverified_records.h"
 #include "core/storage/input/schema_files.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 #include "ui/document/scope_records.h"
 #include "ui/document/selection.h"
 #include "ui/document/shown_topic.h"
@@ -118,7 +120,7 @@ core::Result<QString> transactionFilter(const core::RecordList& list, const core
 bool mayHaveSeveralCorruptPlaces(const Document& document)
 {
     std::uint64_t places = 0;
-    for (const core::Finding& finding : document.findings()) {
+    for (const core::Finding& finding : Checks::of(document).findings()) {
         if (finding.has(core::Trait::CorruptLog | core::Trait::WrongCrc)) {
             places += finding.count;
         }
@@ -422,7 +424,7 @@ void RecordActions::followTransaction(const RecordAddress& record)
     }
 
     const auto pos = static_cast<std::uint64_t>(record.batch.pos.value);
-    context_.document.run<QString>(
+    context_.jobs.run<QString>(
         this, QStringLiteral("record"), tr("Looking for the transaction markers"),
         [list = records.list(),
          place = core::ListPlace{*partition, record.segment, pos, core::ListPlace::kWholeBatch, pos},
@@ -458,7 +460,7 @@ void RecordActions::read(const RecordAddress& record, const Format& format,
                          const std::function<void(const QString&)>& use)
 {
     ScopeRecords& records = ScopeRecords::of(context_.document);
-    context_.document.run<QString>(
+    context_.jobs.run<QString>(
         this, QStringLiteral("record"), QString(),
         [list = records.shownList(), record, format](const core::RunContext& context) {
             return formatRecord(*list, record, format, context);
@@ -532,7 +534,7 @@ void RecordActions::exportTo(const QString& file, const ExportScope& scope)
     }
 
     // Closing the page must not cancel the export.
-    document.run<Exported>(
+    Jobs::of(document).run<Exported>(
         &context_.pages, {QStringLiteral("export %1").arg(qHash(file)), JobSlot::Exporting}, tr("Exporting records"),
         [glance = document.sharedGlance(), list, scope, columns = storedFieldColumns(topicInView(document)), file,
          reader = document.scopeReader()](const core::RunContext& context) {
@@ -592,7 +594,7 @@ void askForSchemas(const ViewContext& context, QWidget* parent)
             files.push_back(QFile::encodeName(file).toStdString());
         }
         using Files = std::shared_ptr<const core::SchemaFiles>;
-        context.document.run<Files>(
+        context.jobs.run<Files>(
             &context.pages, {QStringLiteral("schemas"), JobSlot::Lasting}, QString(),
             [files](const core::RunContext&) { return core::readSchemaFiles(files); },
             [context](const core::Result<Files>& read) {

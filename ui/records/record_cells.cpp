@@ -13,6 +13,7 @@
 
 #include "core/diagnosis/offsets/account_text.h"
 #include "core/storage/damage/unverified_records.h"
+#include "ui/document/checks.h"
 #include "ui/document/file_marks.h"
 #include "ui/document/names.h"
 #include "ui/document/pins.h"
@@ -138,7 +139,8 @@ std::optional<Look> lookOfRow(const ListRow& row)
 Look signOfRow(const ListRow& row, const Document& document)
 {
     const std::vector<FileMark> marks =
-        row.absent ? std::vector<FileMark>() : marksIn(document.findings(), row.selection.dir, row.selection.file);
+        row.absent ? std::vector<FileMark>()
+                   : marksIn(Checks::of(document).findings(), row.selection.dir, row.selection.file);
     const FileMark* const marked = markAt(marks, row.place.pos, std::max<std::uint64_t>(row.batch.header.size, 1));
     if (marked != nullptr) {
         return marked->look;
@@ -232,9 +234,9 @@ QColor inkOfCell(const ListRow& row, int column)
 void RecordListModel::takeWrongHeaders()
 {
     const bool hadAny = !std::exchange(wrongHeaders_, {}).empty();
-    std::ranges::copy_if(document_.findings(), std::back_inserter(wrongHeaders_), [](const core::Finding& each) {
-        return core::isProblem(each) && each.has(core::Trait::CorruptHeader);
-    });
+    std::ranges::copy_if(
+        Checks::of(document_).findings(), std::back_inserter(wrongHeaders_),
+        [](const core::Finding& each) { return core::isProblem(each) && each.has(core::Trait::CorruptHeader); });
     if ((hadAny || !wrongHeaders_.empty()) && rowCount() > 0) {
         emit dataChanged(index(0, 0), index(rowCount() - 1, columns() - 1));
     }
@@ -428,7 +430,7 @@ QString RecordListModel::text(int number, int column) const
 const CaseReplica* RecordListModel::intactCopy(int number) const
 {
     const ListRow& row = at(number);
-    const auto checked = row.problem.empty() || !row.selection.offset ? nullptr : document_.assessment();
+    const auto checked = row.problem.empty() || !row.selection.offset ? nullptr : Checks::of(document_).assessment();
     const QString dir = document_.isLogDir() ? row.selection.dir : document_.place();
     return checked != nullptr ? document_.caseMap().intactCopy(*checked, encodedName(dir), *row.selection.offset)
                               : nullptr;

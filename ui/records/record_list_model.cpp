@@ -15,6 +15,8 @@
 #include <cmath>
 #include <map>
 
+#include "ui/document/checks.h"
+#include "ui/document/jobs.h"
 #include "ui/document/names.h"
 #include "ui/document/scope_records.h"
 #include "ui/document/shown_topic.h"
@@ -289,7 +291,7 @@ RecordListModel::RecordListModel(Document& document, QObject* parent)
     , account_(ShownAccount::of(document))
     , list_(ScopeRecords::of(document).list())
 {
-    connect(&document, &Document::findingsChanged, this, &RecordListModel::takeWrongHeaders);
+    connect(&Checks::of(document), &Checks::findingsChanged, this, &RecordListModel::takeWrongHeaders);
     connect(&document, &Document::glanceReady, this, &RecordListModel::takeWrongHeaders);
     takeWrongHeaders();
 }
@@ -324,7 +326,7 @@ void RecordListModel::run(const QString& title, const std::function<void(Reader&
     if (list_ != ScopeRecords::of(document_).shownList()) {
         renewList();
     }
-    document_.run<ReadRows>(
+    Jobs::of(document_).run<ReadRows>(
         this, QStringLiteral("rows"), title,
         [list = list_, order = order_, listing = listing_,
          work](const core::RunContext& context) -> core::Result<ReadRows> {

@@ -32,7 +32,7 @@ std::set<QDate> daysWithMatches(const core::TimeCondition& time, const core::Tim
     std::set<QDate> days;
     for (const std::int64_t start : quarters) {
         const QDateTime utc = QDateTime::fromMSecsSinceEpoch(start, QTimeZone::utc());
-        days.insert(time.zoneOffsetMs ? utc.addMSecs(*time.zoneOffsetMs).date() : utc.toLocalTime().date());
+        days.insert(utc.addMSecs(time.zoneOffsetAt(core::TimestampMs{start})).date());
     }
     return days;
 }

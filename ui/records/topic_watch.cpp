@@ -2,6 +2,8 @@
 
 #include "core/storage/open/open_input.h"
 #include "ui/document/document.h"
+#include "ui/document/following.h"
+#include "ui/document/jobs.h"
 #include "ui/document/shown_topic.h"
 
 namespace ui {
@@ -45,14 +47,14 @@ void TopicWatch::poll()
     }
 
     isPolling_ = true;
-    document_.run<std::uint64_t>(this, QStringLiteral("watch"), QString(),
-                                 std::bind_front(identityOfLogs, document_.scopeReader()),
-                                 [this](const core::Result<std::uint64_t>& now) {
-                                     isPolling_ = false;
-                                     if (now && std::exchange(identity_, now.value()) != now.value()) {
-                                         document_.renewTopicLogs();
-                                     }
-                                 });
+    Jobs::of(document_).run<std::uint64_t>(this, QStringLiteral("watch"), QString(),
+                                           std::bind_front(identityOfLogs, document_.scopeReader()),
+                                           [this](const core::Result<std::uint64_t>& now) {
+                                               isPolling_ = false;
+                                               if (now && std::exchange(identity_, now.value()) != now.value()) {
+                                                   Following::of(document_).renewTopicLogs();
+                                               }
+                                           });
 }
 
 } // namespace ui

@@ -6,7 +6,9 @@
 
 #include "core/io/path.h"
 #include "core/storage/open/open_input.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 #include "ui/document/names.h"
 #include "ui/document/pins.h"
 #include "ui/document/scope_records.h"
@@ -98,7 +100,7 @@ CompareView::CompareView(const ViewContext& context, QWidget* parent)
     setFocusProxy(panel_);
     panel_->offerPin(context, [this] { return other_; });
     connect(&Pins::of(context.document), &Pins::comparisonWanted, this, [this](const Pin& pin) {
-        compareWith(pin.comparedWith);
+        compareWith(pin.comparedPath.isEmpty() ? pin.comparedWith : pin.comparedPath);
         pinned_ = pin.place.offset;
     });
 
@@ -142,7 +144,8 @@ QString CompareView::bestPeer() const
     if (peers.empty()) {
         return {};
     }
-    const auto checked = document.caseAssessment() != nullptr ? document.caseAssessment() : document.assessment();
+    const auto checked =
+        context_.checks.caseAssessment() != nullptr ? context_.checks.caseAssessment() : context_.checks.assessment();
     const auto lack = [&](const CaseReplica& each) { return checked ? document.caseMap().lackOf(*checked, each) : 0; };
     const bool isWhole = document.openReplica() != nullptr && lack(*document.openReplica()) == 0;
     return decodedName((isWhole ? std::ranges::max(peers, {}, lack) : std::ranges::min(peers, {}, lack)).dir);
@@ -168,7 +171,7 @@ void CompareView::load()
     isStale_ = false;
     isComparing_ = true;
     diff().setMessage(tr("Comparing…"));
-    document.run<ShownDifference>(
+    context_.jobs.run<ShownDifference>(
         this, QStringLiteral("compare"), tr("Comparing the replicas"),
         CompareJob{document.sharedGlance(), ScopeRecords::of(document).list(), peersOfOpenReplica(document),
                    encodedName(other_)},

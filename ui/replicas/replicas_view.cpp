@@ -13,7 +13,9 @@
 #include "core/diagnosis/replicas/replica_findings.h"
 #include "core/remedy/repair/planner/offered_repairs.h"
 #include "core/report/ticket/report_damage.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 #include "ui/document/names.h"
 #include "ui/replicas/compare_view.h"
 #include "ui/replicas/restore_bar.h"
@@ -115,10 +117,10 @@ void ReplicasView::load()
     loading_ = true;
 
     using Shared = std::shared_ptr<const Loaded>;
-    document.run<Shared>(
+    Jobs::of(document).run<Shared>(
         this, QStringLiteral("replicas"), tr("Reading the replicas"),
         [subject = document.subject(), partition = document.sharedPartition(),
-         known = document.assessment()](const core::RunContext& context) -> core::Result<Shared> {
+         known = Checks::of(document).assessment()](const core::RunContext& context) -> core::Result<Shared> {
             auto loaded = std::make_shared<Loaded>();
             // The check of the open replica has a comparison only if the replicas differ, and then just this one.
             // Otherwise they are compared here.
@@ -198,10 +200,10 @@ QString ReplicasView::sourceOf(const ValueRange& range) const
 
 std::vector<RangeRows::Row> ReplicasView::rowsOfReplicas() const
 {
-    const Document& document = context_.document;
     const core::SurveyedPartition& survey = loaded_->survey;
     const core::TimelineRow own = paintedLog(context_.document);
-    const SharedAssessment checked = document.caseAssessment() ? document.caseAssessment() : document.assessment();
+    const SharedAssessment checked =
+        context_.checks.caseAssessment() ? context_.checks.caseAssessment() : context_.checks.assessment();
     const auto accounts = checked != nullptr ? checked->accounts : std::span<const core::ReplicaAccount>();
 
     std::vector<RangeRows::Row> rows;

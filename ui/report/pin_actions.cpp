@@ -3,8 +3,6 @@
 #include <QApplication>
 #include <QBuffer>
 #include <QClipboard>
-#include <QPainter>
-#include <QSvgRenderer>
 
 #include "ui/document/export_file.h"
 #include "ui/document/names.h"
@@ -63,7 +61,7 @@ void showPinOfOpenPlace(const ViewContext& context, const Pin& pin)
     } else if (pin.kind == Pin::Kind::Bytes) {
         context.pages.show(u"bytes"_s);
     }
-    if (!pin.comparedWith.isEmpty()) {
+    if (pin.kind == Pin::Kind::Difference) {
         emit Pins::of(context.document).comparisonWanted(pin);
     }
     if (pin.end) {
@@ -93,27 +91,9 @@ core::PinFigure shownFigure(const Pin& pin)
     return pin.drawing.in(core::reportLanguage(currentLanguage().toStdString()));
 }
 
-QImage figureImage(const std::string& svg, int width)
-{
-    QSvgRenderer renderer;
-    if (svg.empty() || !renderer.load(QByteArray::fromStdString(svg)) || renderer.viewBoxF().isEmpty()) {
-        return {};
-    }
-    const int margin = width / 50;
-    const QSizeF shape = renderer.viewBoxF().size();
-    const QSizeF size = shape * ((width - 2 * margin) / shape.width());
-
-    QImage image(width, qRound(size.height()) + 2 * margin, QImage::Format_ARGB32_Premultiplied);
-    image.fill(Qt::white);
-    QPainter painter(&image);
-    drawFigure(painter, svg, QRectF(QPointF(margin, margin), size));
-    painter.end();
-    return image;
-}
-
 void showPinInWindow(const ViewContext& context, const Pin& pin)
 {
-    if (!context.document.isLogDir() || pin.home.empty()) {
+    if (Pins::of(context.document).isOfOpenPlace(pin)) {
         showPinOfOpenPlace(context, pin);
         return;
     }

@@ -1,8 +1,6 @@
 #pragma once
 // What can be done with a pin that exists.
 
-#include <QImage>
-
 #include "ui/document/pins.h"
 #include "ui/document/view.h"
 
@@ -10,8 +8,6 @@ namespace ui {
 
 /// In the language of the window.
 core::PinFigure shownFigure(const Pin& pin);
-/// On white paper, whatever the theme. On any thread.
-QImage figureImage(const std::string& svg, int width);
 
 void showPinInWindow(const ViewContext& context, const Pin& pin);
 void copyPinPicture(const Pin& pin);

@@ -4,6 +4,7 @@
 #include <QPlainTextEdit>
 #include <QPushButton>
 
+#include "ui/pins/figure_picture.h"
 #include "ui/report/pin_actions.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/fonts.h"

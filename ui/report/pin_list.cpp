@@ -14,9 +14,10 @@
 
 namespace ui {
 
-PinList::PinList(Pins& pins, QWidget* parent)
+PinList::PinList(Document& document, QWidget* parent)
     : QWidget(parent)
-    , pins_(pins)
+    , document_(document)
+    , pins_(Pins::of(document))
     , count_(new QLabel(this))
     , area_(newScrollArea(this, new QWidget))
     , empty_(new QLabel(area_->widget()))
@@ -40,7 +41,7 @@ PinList::PinList(Pins& pins, QWidget* parent)
     add->setAutoDefault(false);
     layColumn(this, {layRow(nullptr, {title, count_, boxStretch(), add}, {}, 8), {area_, 1}}, {0, 14, 0, 10}, 9);
 
-    connect(&pins, &Pins::changed, this, &PinList::reload);
+    connect(&pins_, &Pins::changed, this, &PinList::reload);
     connect(qApp, &QApplication::focusChanged, this, [this](const QWidget*, const QWidget* now) { followFocus(now); });
     reload();
 }
@@ -50,10 +51,12 @@ PinList::~PinList()
     disconnect(qApp, nullptr, this, nullptr); // the focus moves while the cards are destroyed
 }
 
-void PinList::setReport(const std::vector<std::string>& dirs, bool allowsContents)
+void PinList::setReport(const ReportRequest& request)
 {
-    if (dirs != dirs_ || allowsContents != allowsContents_) {
-        dirs_ = dirs;
+    const bool allowsContents = request.payloads || request.contentsInFigures;
+    const bool isOtherScope = request.dirs != report_.dirs || request.ofOpenPartition != report_.ofOpenPartition;
+    if (isOtherScope || allowsContents != allowsContents_) {
+        report_ = request;
         allowsContents_ = allowsContents;
         reload();
     }
@@ -71,9 +74,9 @@ void PinList::reload()
 {
     std::vector<PinCard*> unused = std::exchange(cards_, {});
     int figures = 0;
-    for (const Pin& pin : pins_.list(dirs_)) {
-        const auto known = std::ranges::find_if(
-            unused, [&pin](const PinCard* card) { return card->pin().id == pin.id && card->pin().group == pin.group; });
+    for (const Pin& pin : pinsOfReport(document_, report_)) {
+        const auto known =
+            std::ranges::find_if(unused, [&pin](const PinCard* card) { return card->pin().id == pin.id; });
         PinCard* const card = known != unused.end() ? *known : makeCard(pin);
         std::erase(unused, card);
         card->present(pin, allowsContents_ || !pin.showsContents() ? std::optional(++figures) : std::nullopt);

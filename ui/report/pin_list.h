@@ -4,6 +4,7 @@
 #include <QWidget>
 
 #include "ui/document/pins.h"
+#include "ui/report/report_work.h"
 
 class QBoxLayout;
 class QKeyEvent;
@@ -17,11 +18,10 @@ class PinCard;
 class PinList : public QWidget {
     Q_OBJECT
 public:
-    PinList(Pins& pins, QWidget* parent);
+    PinList(Document& document, QWidget* parent);
     ~PinList() override;
 
-    /// `dirs` as for Pins::list().
-    void setReport(const std::vector<std::string>& dirs, bool allowsContents);
+    void setReport(const ReportRequest& request);
     const std::vector<PinCard*>& cards() const { return cards_; }
     void focusFirst();
 
@@ -43,8 +43,9 @@ private:
     void showMenu(PinCard* card, const QPoint& globalPos);
     void followFocus(const QWidget* focus);
 
+    Document& document_;
     Pins& pins_;
-    std::vector<std::string> dirs_;
+    ReportRequest report_;
     bool allowsContents_ = false;
     QLabel* count_;
     QScrollArea* area_;

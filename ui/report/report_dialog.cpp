@@ -7,18 +7,21 @@
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QGridLayout>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QScrollArea>
 #include <QStandardPaths>
+#include <QStyle>
 
 #include <algorithm>
 #include <array>
 
 #include "core/report/ticket/report_file.h"
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
+#include "ui/document/kept_work.h"
 #include "ui/document/names.h"
 #include "ui/report/pin_actions.h"
 #include "ui/report/pin_list.h"
@@ -26,6 +29,7 @@
 #include "ui/widgets/error_words.h"
 #include "ui/widgets/fonts.h"
 #include "ui/widgets/language.h"
+#include "ui/widgets/time_zones.h"
 #include "ui/widgets/widgets.h"
 #include "ui/widgets/words.h"
 
@@ -46,6 +50,42 @@ QString firstFile(const Document& document)
     return folder.filePath(document.title() + QStringLiteral("-report.html"));
 }
 
+/// Its columns are the label, the field, and a button.
+QGridLayout* newFormGrid(QWidget* parent)
+{
+    auto* const grid = new QGridLayout(parent);
+    grid->setContentsMargins(0, 0, 0, 0);
+    grid->setVerticalSpacing(scaled(6));
+    grid->setHorizontalSpacing(scaled(16));
+    grid->setColumnStretch(1, 1);
+    return grid;
+}
+
+void addField(QGridLayout& grid, const QString& label, const char* name, QWidget* field, QWidget* button = nullptr)
+{
+    auto* const text = new QLabel(label);
+    text->setBuddy(field);
+    text->setMinimumHeight(QLineEdit().sizeHint().height());
+    field->setObjectName(QLatin1StringView(name));
+    field->setAccessibleName(QString(label).remove(u'&'));
+
+    const int row = grid.count() == 0 ? 0 : grid.rowCount(); // an empty grid has one row
+    grid.addWidget(text, row, 0, Qt::AlignTop);
+    grid.addWidget(field, row, 1, 1, button != nullptr ? 1 : 2);
+    if (button != nullptr) {
+        grid.addWidget(button, row, 2);
+    }
+}
+
+int widthOfLabels(const QGridLayout& grid)
+{
+    int widest = 0;
+    for (const QLabel* const label : grid.parentWidget()->findChildren<QLabel*>(Qt::FindDirectChildrenOnly)) {
+        widest = std::max(widest, label->sizeHint().width());
+    }
+    return widest;
+}
+
 } // namespace
 
 ReportDialog::ReportDialog(Document& document, const QString& language, std::vector<std::string> chosen,
@@ -56,12 +96,13 @@ ReportDialog::ReportDialog(Document& document, const QString& language, std::vec
     , about_(new QComboBox(this))
     , form_(new QComboBox(this))
     , language_(new QComboBox(this))
+    , zone_(new ZoneBox(this))
     , payloads_(new QComboBox(this))
     , length_(new QComboBox(this))
     , paths_(new QCheckBox(tr("Show local &paths"), this))
     , ticket_(new QLineEdit(this))
     , comment_(new QPlainTextEdit(this))
-    , pins_(new PinList(Pins::of(document), this))
+    , pins_(new PinList(document, this))
     , file_(new QLineEdit(this))
     , command_(new QLineEdit(this))
     , note_(new QLabel(this))
@@ -85,8 +126,13 @@ ReportDialog::ReportDialog(Document& document, const QString& language, std::vec
         pins_->hide();
         length_->removeItem(static_cast<int>(core::ReportLength::Full));
     }
+    const CaseWork& work = KeptWork::of(document).get();
+    zone_->setZone(zoneName());
+    ticket_->setText(work.ticket);
+    comment_->setPlainText(work.note);
+    payloads_->setCurrentIndex(work.allowsContentsInFigures ? kContentsInFigures : kNoContents);
     comment_->setTabChangesFocus(true);
-    comment_->setFixedHeight(scaled(68));
+    comment_->setFixedHeight(scaled(52));
     file_->setText(firstFile(document));
     command_->setReadOnly(true);
     command_->setFont(fixedFont());
@@ -109,56 +155,7 @@ ReportDialog::ReportDialog(Document& document, const QString& language, std::vec
     write_->setDefault(true);
     write_->setProperty("primary", true);
 
-    auto* columns = new QHBoxLayout(this);
-    auto* grid = new QGridLayout;
-    columns->setContentsMargins(20, 18, 20, 16);
-    columns->setSpacing(scaled(24));
-    columns->addLayout(grid, 12);
-    columns->addLayout(layColumn(nullptr, {{preview_, 1}, {makePageNumber(), 0, Qt::AlignRight}}, {}, 8), 13);
-    grid->setVerticalSpacing(scaled(8));
-    grid->setColumnMinimumWidth(1, scaled(260));
-    grid->setHorizontalSpacing(scaled(16));
-    grid->setColumnStretch(1, 1);
-    int row = 0;
-    const auto add = [&](const QString& label, const QString& name, QWidget* control, QWidget* button) {
-        auto* text = new QLabel(label, this);
-        text->setBuddy(control);
-        control->setObjectName(name);
-        control->setAccessibleName(QString(label).remove(QLatin1Char('&')));
-        text->setMinimumHeight(file_->sizeHint().height());
-        grid->addWidget(text, row, 0, Qt::AlignTop);
-        grid->addWidget(control, row, 1, 1, button != nullptr ? 1 : 2);
-        if (button != nullptr) {
-            grid->addWidget(button, row, 2);
-        }
-        ++row;
-    };
-    about_->addItem(tr("The whole log directory"));
-    about_->addItem(isInReportedCase(document)
-                        ? tr("Only %1").arg(document.title())
-                        : tr("The %Ln selected partition(s)", nullptr, static_cast<int>(chosen_.size())));
-    if (isInReportedCase(document) || (document.isLogDir() && !chosen_.empty())) {
-        about_->setCurrentIndex(chosen_.size() > 1 ? 1 : 0); // one is always current, chosen or not
-        add(tr("&Scope"), QStringLiteral("report.about"), about_, nullptr);
-    } else {
-        about_->hide();
-    }
-    add(tr("&Format"), QStringLiteral("report.form"), form_, nullptr);
-    add(tr("&Language"), QStringLiteral("report.language"), language_, nullptr);
-    add(tr("&Keys, values, headers"), QStringLiteral("report.payloads"), payloads_, nullptr);
-    add(tr("L&ength"), QStringLiteral("report.length"), length_, nullptr);
-    paths_->setObjectName(QStringLiteral("report.paths"));
-    grid->addWidget(paths_, row++, 1, 1, 2);
-    add(tr("&Ticket"), QStringLiteral("report.ticket"), ticket_, nullptr);
-    add(tr("&Note"), QStringLiteral("report.note"), comment_, nullptr);
-    grid->setRowStretch(row, 1);
-    grid->addWidget(pins_, row++, 0, 1, 3);
-    add(tr("F&ile"), QStringLiteral("report.file"), file_, choose);
-    add(tr("&Command line"), QStringLiteral("report.command"), command_, copy_);
-    grid->addWidget(note_, row, 1, 1, 2);
-    note_->setAlignment(Qt::AlignTop);
-    grid->setRowMinimumHeight(row++, scaled(36));
-    grid->addWidget(buttons, row, 0, 1, 3);
+    layOut(choose, buttons);
 
     connect(about_, &QComboBox::currentIndexChanged, this, &ReportDialog::refresh);
     connect(form_, &QComboBox::currentIndexChanged, this, &ReportDialog::changeSuffix);
@@ -168,7 +165,8 @@ ReportDialog::ReportDialog(Document& document, const QString& language, std::vec
     connect(paths_, &QCheckBox::toggled, this, &ReportDialog::refresh);
     connect(ticket_, &QLineEdit::textChanged, this, &ReportDialog::refresh);
     connect(comment_, &QPlainTextEdit::textChanged, this, &ReportDialog::refresh);
-    connect(file_, &QLineEdit::textChanged, this, &ReportDialog::refresh);
+    connect(file_, &QLineEdit::textChanged, this, &ReportDialog::takeFormFromName);
+    keepInCase();
     connect(choose, &QPushButton::clicked, this, &ReportDialog::chooseFile);
     connect(copy_, &QPushButton::clicked, this, [this] { copyText(command_->text()); });
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
@@ -179,6 +177,73 @@ ReportDialog::ReportDialog(Document& document, const QString& language, std::vec
     connect(&Pins::of(document), &Pins::changed, this, &ReportDialog::refresh);
     refresh();
     resize(QSize(scaled(1440), scaled(900)).boundedTo(parent != nullptr ? parent->size() : sizeHint()));
+}
+
+/// The choices scroll on a low screen. The file's name and the buttons are always in view.
+void ReportDialog::layOut(QPushButton* choose, QDialogButtonBox* buttons)
+{
+    auto* const choices = new QWidget;
+    QGridLayout* const upper = newFormGrid(choices);
+    about_->addItem(tr("The whole log directory"));
+    about_->addItem(isInReportedCase(document_)
+                        ? tr("Only %1").arg(document_.title())
+                        : tr("The %Ln selected partition(s)", nullptr, static_cast<int>(chosen_.size())));
+    if (isInReportedCase(document_) || (document_.isLogDir() && !chosen_.empty())) {
+        about_->setCurrentIndex(chosen_.size() > 1 ? 1 : 0); // one is always current, chosen or not
+        addField(*upper, tr("&Scope"), "report.about", about_);
+    } else {
+        about_->hide();
+    }
+    addField(*upper, tr("&Format"), "report.form", form_);
+    addField(*upper, tr("&Language"), "report.language", language_);
+    addField(*upper, tr("Time &zone"), "report.zone", zone_);
+    addField(*upper, tr("&Keys, values, headers"), "report.payloads", payloads_);
+    addField(*upper, tr("L&ength"), "report.length", length_);
+    paths_->setObjectName(QStringLiteral("report.paths"));
+    upper->addWidget(paths_, upper->rowCount(), 1, 1, 2);
+    addField(*upper, tr("&Ticket"), "report.ticket", ticket_);
+    addField(*upper, tr("&Note"), "report.note", comment_);
+    upper->addWidget(pins_, upper->rowCount(), 0, 1, 3);
+    upper->setRowStretch(upper->rowCount() - 1, 1);
+
+    QScrollArea* const scrolled = newScrollArea(this, choices);
+    scrolled->setFocusPolicy(Qt::NoFocus);
+    scrolled->setMinimumWidth(choices->minimumSizeHint().width() + style()->pixelMetric(QStyle::PM_ScrollBarExtent));
+
+    auto* const target = new QWidget(this);
+    QGridLayout* const lower = newFormGrid(target);
+    addField(*lower, tr("F&ile"), "report.file", file_, choose);
+    addField(*lower, tr("&Command line"), "report.command", command_, copy_);
+    lower->setColumnMinimumWidth(0, widthOfLabels(*upper));
+    lower->addWidget(note_, lower->rowCount(), 1, 1, 2);
+    note_->setAlignment(Qt::AlignTop);
+    note_->setMinimumHeight(2 * note_->fontMetrics().lineSpacing());
+
+    QBoxLayout* const left = layColumn(nullptr, {{scrolled, 1}, target, buttons}, {}, scaled(8));
+    QBoxLayout* const right = layColumn(nullptr, {{preview_, 1}, {makePageNumber(), 0, Qt::AlignRight}}, {}, 8);
+    layRow(this, {{left, 12}, {right, 13}}, {20, 14, 20, 12}, scaled(24));
+}
+
+/// Each key is kept at once, so that neither Cancel nor a crash loses a note.
+void ReportDialog::keepInCase()
+{
+    KeptWork* const kept = &KeptWork::of(document_);
+    connect(ticket_, &QLineEdit::textChanged, kept,
+            [kept](const QString& ticket) { kept->edit([ticket](CaseWork& work) { work.ticket = ticket; }); });
+    connect(comment_, &QPlainTextEdit::textChanged, this, [this, kept] {
+        kept->edit([note = comment_->toPlainText()](CaseWork& work) { work.note = note; });
+    });
+    connect(zone_, &ZoneBox::chosen, this, [this, kept](const QString& zone) {
+        kept->edit([zone](CaseWork& work) { work.zone = zone; });
+        refresh();
+    });
+
+    // The consent is for the figures. Records around the findings have to be asked for in each report.
+    connect(payloads_, &QComboBox::currentIndexChanged, kept, [kept](int row) {
+        if (row != kContentsAsText) {
+            kept->edit([row](CaseWork& work) { work.allowsContentsInFigures = row == kContentsInFigures; });
+        }
+    });
 }
 
 QLabel* ReportDialog::makePageNumber()
@@ -222,7 +287,8 @@ ReportRequest ReportDialog::request() const
             backupRoot_,
             paths_->isChecked(),
             payloads_->currentIndex() == kContentsInFigures,
-            about_->currentIndex() == 1};
+            about_->currentIndex() == 1,
+            shownZone()};
 }
 
 void ReportDialog::setRequest(const ReportRequest& request)
@@ -263,13 +329,17 @@ void ReportDialog::chooseFile()
 
 void ReportDialog::changeSuffix()
 {
-    QString file = file_->text();
-    for (const ReportForm form : kForms) {
-        if (file.endsWith(reportSuffix(form))) {
-            file.chop(reportSuffix(form).size());
-            file_->setText(file + reportSuffix(request().form));
-            break;
-        }
+    const QString file = file_->text();
+    if (const std::optional<ReportForm> named = formOfName(file); named && named != request().form) {
+        file_->setText(file.first(file.lastIndexOf(u'.')) + reportSuffix(request().form));
+    }
+    refresh();
+}
+
+void ReportDialog::takeFormFromName()
+{
+    if (const std::optional<ReportForm> named = formOfName(file_->text())) {
+        form_->setCurrentIndex(static_cast<int>(std::ranges::find(kForms, *named) - kForms.begin()));
     }
     refresh();
 }
@@ -293,7 +363,7 @@ void ReportDialog::lookAtTarget(const QString& file)
         }
     };
     targetFile_ = file;
-    document_.run<Target>(this, {QStringLiteral("target"), JobSlot::Lasting}, {}, look, show);
+    Jobs::of(document_).run<Target>(this, {QStringLiteral("target"), JobSlot::Lasting}, {}, look, show);
 }
 
 void ReportDialog::refresh()
@@ -302,7 +372,7 @@ void ReportDialog::refresh()
     if (wanted.file != targetFile_) {
         lookAtTarget(wanted.file);
     }
-    pins_->setReport(wanted.dirs, wanted.payloads || wanted.contentsInFigures);
+    pins_->setReport(wanted);
     QString note;
     refusal_.clear();
     if (wanted.file.isEmpty()) {
@@ -319,6 +389,7 @@ void ReportDialog::refresh()
     note_->setText(refusal_.isEmpty() ? note : refusal_);
     write_->setEnabled(refusal_.isEmpty() && !Pins::of(document_).isDrawing());
     language_->setEnabled(wanted.form != ReportForm::Json); // which is for programs
+    zone_->setEnabled(wanted.form != ReportForm::Json);
     paths_->setEnabled(wanted.form != ReportForm::Json);
     if (isVisible()) {
         preview_->setRequest(wanted);
@@ -335,6 +406,8 @@ void ReportDialog::refresh()
         note_->setText(note);
     } else if (note_->text().isEmpty() && !pins_->cards().empty()) {
         note_->setText(tr("The command line writes the report without your figures."));
+    } else if (note_->text().isEmpty() && !wanted.zone.isUtc() && zone_->isEnabled()) {
+        note_->setText(tr("The command line writes its times in UTC."));
     }
     copy_->setEnabled(!command_->text().isEmpty());
 }

@@ -7,6 +7,7 @@
 
 class QCheckBox;
 class QComboBox;
+class QDialogButtonBox;
 class QLabel;
 class QLineEdit;
 class QPlainTextEdit;
@@ -17,6 +18,7 @@ namespace ui {
 class Document;
 class PinList;
 class ReportPreview;
+class ZoneBox;
 struct ViewContext;
 
 class ReportDialog : public QDialog {
@@ -40,9 +42,12 @@ private:
     /// What is on disk under the name of the report.
     enum class Target { Free, File, Folder, InsideOpened };
 
+    void layOut(QPushButton* choose, QDialogButtonBox* buttons);
     void lookAtTarget(const QString& file);
     void chooseFile();
     void changeSuffix();
+    void takeFormFromName();
+    void keepInCase();
     void refresh();
     QLabel* makePageNumber();
 
@@ -51,6 +56,7 @@ private:
     QComboBox* about_;
     QComboBox* form_;
     QComboBox* language_;
+    ZoneBox* zone_;
     QComboBox* payloads_;
     QComboBox* length_;
     QCheckBox* paths_;

@@ -11,6 +11,7 @@
 
 #include "core/report/ticket/report_page.h"
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 #include "ui/report/report_pages.h"
 #include "ui/widgets/fonts.h"
 #include "ui/widgets/tints.h"
@@ -59,7 +60,7 @@ QSize ReportPreview::sizeHint() const
 void ReportPreview::setRequest(const ReportRequest& request)
 {
     const auto read = [](const ReportRequest& each) {
-        return std::tie(each.dirs, each.backupRoot, each.length, each.payloads);
+        return std::tie(each.dirs, each.ofOpenPartition, each.backupRoot, each.length, each.payloads);
     };
     const bool isRead = (request_ && read(*request_) == read(request)) || document_.mergedResults() != nullptr;
     request_ = request;
@@ -82,7 +83,7 @@ void ReportPreview::load()
     ReportSource source = reportSourceOf(document_, *request_);
     source.options.forPages = true; // the format can change without another reading
     // A new job stops the previous preview. A Lasting job goes on when the document moves or reloads.
-    document_.run<Made>(
+    Jobs::of(document_).run<Made>(
         this, {QStringLiteral("preview"), JobSlot::Lasting}, {},
         [source](const core::RunContext& context) -> core::Result<Made> {
             ASSIGN_OR_RETURN(core::Report report, reportOf(source, context));
@@ -105,7 +106,7 @@ std::function<std::vector<core::ReportBlock>()> ReportPreview::blocksAt(core::Re
 {
     ReportSource source = reportSourceOf(document_, *request_);
     source.options.length = length;
-    return [source, read = report_, language = reportLanguage(request_->language)] {
+    return [source, read = report_, language = reportLanguage(request_->language, request_->zone)] {
         if (source.merged != nullptr) {
             return mergedBlocks(source, language);
         }
@@ -144,7 +145,8 @@ void ReportPreview::renderPages()
     }
 
     constexpr int kPagesAhead = 2;
-    const auto paint = [blocks = blocksAt(request_->length), language = reportLanguage(request_->language),
+    const auto paint = [blocks = blocksAt(request_->length),
+                        language = reportLanguage(request_->language, request_->zone),
                         size = paperOf(0).size() * devicePixelRatioF(), current = currentPage(),
                         reach = kPagesAhead + height() / pitch() / 2](const core::RunContext& context) {
         const ReportPages pages(blocks(), language, context);
@@ -167,7 +169,7 @@ void ReportPreview::renderPages()
             scrollContentsBy(0, 0);
         }
     };
-    document_.run<Rendered>(this, {QStringLiteral("preview"), JobSlot::Lasting}, {}, paint, adopt);
+    Jobs::of(document_).run<Rendered>(this, {QStringLiteral("preview"), JobSlot::Lasting}, {}, paint, adopt);
 }
 
 void ReportPreview::showFigure(int number)

@@ -11,10 +11,13 @@
 #include "core/io/path_status.h"
 #include "core/report/ticket/report_file.h"
 #include "core/report/ticket/report_page.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/document/pins.h"
 #include "ui/report/report_pdf.h"
+
+#include <QFileInfo>
 
 namespace ui {
 
@@ -82,7 +85,7 @@ std::vector<core::Text> problemsOutsideOf(const Document& document, const Report
     std::ranges::transform(request.dirs, std::inserter(reported, reported.end()), core::lastName);
 
     std::vector<core::Text> titles;
-    const SharedAssessment whole = document.caseAssessment();
+    const SharedAssessment whole = Checks::of(document).caseAssessment();
     if (whole == nullptr || reported.size() == 1) {
         return titles;
     }
@@ -138,7 +141,7 @@ QString mergeCommand(const Document& document, ReportRequest request)
 core::Status writePages(const std::vector<core::ReportBlock>& blocks, const ReportRequest& request,
                         const core::RunContext& context)
 {
-    const core::ReportLanguage language = reportLanguage(request.language);
+    const core::ReportLanguage language = reportLanguage(request.language, request.zone);
     const std::string content = request.form == ReportForm::Html  ? core::htmlPage(blocks, language)
                                 : request.form == ReportForm::Pdf ? pdfReport(blocks, language, context).toStdString()
                                                                   : core::markdownPage(blocks);
@@ -157,7 +160,7 @@ core::Status writeMergedReport(const ReportSource& source, const ReportRequest& 
         return core::makeError(core::Errc::Refused, TR("it is one of the opened results"), {});
     }
     if (request.form != ReportForm::Json) {
-        return writePages(mergedBlocks(source, reportLanguage(request.language)), request, context);
+        return writePages(mergedBlocks(source, reportLanguage(request.language, request.zone)), request, context);
     }
     const auto write = [&source](core::DocumentWriter& json) { core::writeClusterReport(json, *source.merged); };
     return core::writeUserFile(file, core::jsonDocument("report", write));
@@ -180,6 +183,22 @@ QString reportSuffix(ReportForm form)
     return QStringLiteral(".json");
 }
 
+std::optional<ReportForm> formOfName(const QString& file)
+{
+    static const QHash<QString, ReportForm> forms{
+        {QStringLiteral("html"), ReportForm::Html},         {QStringLiteral("htm"), ReportForm::Html},
+        {QStringLiteral("pdf"), ReportForm::Pdf},           {QStringLiteral("md"), ReportForm::Markdown},
+        {QStringLiteral("markdown"), ReportForm::Markdown}, {QStringLiteral("json"), ReportForm::Json}};
+    const auto found = forms.constFind(QFileInfo(file.trimmed()).suffix().toLower());
+    return found != forms.cend() ? std::optional(*found) : std::nullopt;
+}
+
+std::vector<Pin> pinsOfReport(Document& document, const ReportRequest& request)
+{
+    const bool coversCase = isInReportedCase(document) && !request.ofOpenPartition;
+    return coversCase ? Pins::of(document).listOfCase() : Pins::of(document).list(request.dirs);
+}
+
 ReportSource reportSourceOf(Document& document, const ReportRequest& request)
 {
     core::ReportOptions options;
@@ -195,7 +214,7 @@ ReportSource reportSourceOf(Document& document, const ReportRequest& request)
         return {nullptr, {}, std::move(options), document.mergedResults(), resultFilesOf(document)};
     }
 
-    for (const Pin& pin : Pins::of(document).list(request.dirs)) {
+    for (const Pin& pin : pinsOfReport(document, request)) {
         options.pins.push_back(reportedPin(pin));
         options.pins.back().mayShowContents = request.contentsInFigures;
     }
@@ -213,7 +232,7 @@ ReportSource reportSourceOf(Document& document, const ReportRequest& request)
 
 bool isInReportedCase(const Document& document)
 {
-    return document.partition() != nullptr && document.wholeCase() != nullptr && document.caseAssessment() != nullptr;
+    return document.partition() != nullptr && document.wholeCase() != nullptr && Checks::of(document).caseAssessment() != nullptr;
 }
 
 QString reportCommand(const Document& document, const ReportRequest& request)
@@ -244,9 +263,9 @@ QString reportCommand(const Document& document, const ReportRequest& request)
     return decodedName(command);
 }
 
-core::ReportLanguage reportLanguage(const QString& language)
+core::ReportLanguage reportLanguage(const QString& language, const core::ShownZone& zone)
 {
-    return core::reportLanguage(language.toStdString());
+    return core::reportLanguage(language.toStdString(), zone);
 }
 
 std::vector<core::ReportBlock> mergedBlocks(const ReportSource& source, const core::ReportLanguage& language)
@@ -278,7 +297,7 @@ core::Status writeReport(const ReportSource& source, const ReportRequest& reques
     if (request.form == ReportForm::Json) {
         return core::saveJsonReport(report, file, context);
     }
-    return writePages(core::blocksOf(report, reportLanguage(request.language)), request, context);
+    return writePages(core::blocksOf(report, reportLanguage(request.language, request.zone)), request, context);
 }
 
 } // namespace ui

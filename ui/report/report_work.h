@@ -5,6 +5,7 @@
 
 #include "core/report/ticket/report.h"
 #include "core/report/ticket/report_blocks.h"
+#include "ui/document/pin.h"
 #include "ui/document/stored_results.h"
 
 namespace ui {
@@ -14,6 +15,8 @@ class Document;
 enum class ReportForm : quint8 { Html, Pdf, Markdown, Json };
 /// With its dot: ".html".
 QString reportSuffix(ReportForm form);
+/// The form that a file's name asks for, if any.
+std::optional<ReportForm> formOfName(const QString& file);
 
 struct ReportRequest {
     ReportForm form = ReportForm::Html;
@@ -28,10 +31,14 @@ struct ReportRequest {
     bool localPaths = false;
     bool contentsInFigures = false; // the pinned figures may show keys, values and headers, also without `payloads`
     bool ofOpenPartition = false;   // rather than of the case that it was chosen from
+    core::ShownZone zone = {};
 };
 
 /// Whether the open partition was chosen from a case, which a report then covers.
 bool isInReportedCase(const Document& document);
+
+/// The pins that the report is about, in the order of their figures.
+std::vector<Pin> pinsOfReport(Document& document, const ReportRequest& request);
 
 /// What is open, as a report sees it.
 struct ReportSource {
@@ -47,8 +54,8 @@ ReportSource reportSourceOf(Document& document, const ReportRequest& request);
 /// The same as a command line; empty where that cannot write it.
 QString reportCommand(const Document& document, const ReportRequest& request);
 
-/// Sentences of a file in this language.
-core::ReportLanguage reportLanguage(const QString& language);
+/// Sentences of a file in this language, and with times in this zone.
+core::ReportLanguage reportLanguage(const QString& language, const core::ShownZone& zone = {});
 
 /// The page about `source.merged`. It reads nothing.
 std::vector<core::ReportBlock> mergedBlocks(const ReportSource& source, const core::ReportLanguage& language);

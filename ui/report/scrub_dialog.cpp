@@ -17,6 +17,7 @@
 #include <vector>
 
 #include "core/remedy/scrub/scrub.h"
+#include "ui/document/jobs.h"
 #include "ui/document/names.h"
 #include "ui/widgets/fonts.h"
 #include "ui/widgets/widgets.h"
@@ -87,10 +88,10 @@ void ScrubDialog::start()
     setRunning(true);
     // run() does not return its job, so the progress bar is connected to the next one that starts.
     connect(
-        &document_, &Document::jobStarted, this,
+        &Jobs::of(document_), &Jobs::started, this,
         [this](JobHandle* job) { connect(job, &JobHandle::progressed, progress_, &QProgressBar::setValue); },
         Qt::SingleShotConnection);
-    document_.run<core::ScrubResult>(
+    Jobs::of(document_).run<core::ScrubResult>(
         this, {QStringLiteral("scrub"), JobSlot::Exporting}, tr("Scrubbing"),
         std::bind_front(core::scrub, document_.glance().opened, encodedName(folder_->text())),
         [this](const core::Result<core::ScrubResult>& result) {

@@ -10,6 +10,7 @@
 
 #include "core/remedy/size/size_filters.h"
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 #include "ui/document/preferences.h"
 #include "ui/pins/pinning.h"
 #include "ui/size/content_panel.h"
@@ -231,7 +232,7 @@ void SizeView::load()
         .sheet = {document.sharedPartition(), document.settings(), document.cluster(), document.now()},
         .glances = {document.sharedGlance(), &document.glance().segments},
         .logEnd = document.glance().logEnd};
-    document.run<core::SizeOutlook>(
+    context_.jobs.run<core::SizeOutlook>(
         this, QStringLiteral("size"), QString(),
         [query](const core::RunContext& run) { return core::sizeOutlook(query, nullptr, nullptr, run); },
         std::bind_front(&SizeView::takeOutlook, this));
@@ -242,9 +243,9 @@ void SizeView::takeOutlook(const core::Result<core::SizeOutlook>& result)
     // If `stale_` is set again, the result is outdated, and a hidden page has not started a new read.
     const bool isCurrent = !stale_ && context_.document.stage() != Document::Stage::Opening;
     if (isCurrent && result && result.value().content == nullptr) {
-        context_.document.run<core::SizeOutlook>(this, QStringLiteral("size"), tr("Measuring sizes"),
-                                                 std::bind_front(core::readSizeOutlook, result.value().query),
-                                                 std::bind_front(&SizeView::takeOutlook, this));
+        context_.jobs.run<core::SizeOutlook>(this, QStringLiteral("size"), tr("Measuring sizes"),
+                                             std::bind_front(core::readSizeOutlook, result.value().query),
+                                             std::bind_front(&SizeView::takeOutlook, this));
     } else {
         progress_.stop();
     }
@@ -262,14 +263,14 @@ void SizeView::runTrial()
 {
     isTrying_ = outlook_ != nullptr && !trial_->trial().empty();
     if (isTrying_) {
-        context_.document.run<core::TrialOutcome>(
+        context_.jobs.run<core::TrialOutcome>(
             this, QStringLiteral("trial"), QString(),
             [real = outlook_, trial = trial_->trial()](const core::RunContext& run) {
                 return core::trySettings(*real, trial, run);
             },
             std::bind_front(&SizeView::takeOutcome, this));
     } else {
-        context_.document.stop(this, QStringLiteral("trial"));
+        context_.jobs.stop(this, QStringLiteral("trial"));
         outcome_.reset();
     }
     refresh();
@@ -283,9 +284,9 @@ void SizeView::takeOutcome(const core::Result<core::TrialOutcome>& result)
         outcome_ = std::make_shared<const core::TrialOutcome>(result.value());
         isTrying_ = outcome_->awaitsPass();
         if (isTrying_) {
-            context_.document.run<core::TrialOutcome>(this, QStringLiteral("trial"), tr("Trying the log cleaner"),
-                                                      std::bind_front(core::tryCleanerPass, *outcome_),
-                                                      std::bind_front(&SizeView::takeOutcome, this));
+            context_.jobs.run<core::TrialOutcome>(this, QStringLiteral("trial"), tr("Trying the log cleaner"),
+                                                  std::bind_front(core::tryCleanerPass, *outcome_),
+                                                  std::bind_front(&SizeView::takeOutcome, this));
         }
         refresh();
     }
@@ -295,8 +296,8 @@ void SizeView::takeOutcome(const core::Result<core::TrialOutcome>& result)
 void SizeView::showProgress()
 {
     const Document& document = context_.document;
-    const auto job = std::ranges::find(document.jobs(), tr("Measuring sizes"), &JobHandle::title);
-    if (job == document.jobs().end() || document.partition() == nullptr) {
+    const auto job = std::ranges::find(context_.jobs.titled(), tr("Measuring sizes"), &JobHandle::title);
+    if (job == context_.jobs.titled().end() || document.partition() == nullptr) {
         return;
     }
     const std::uint64_t total = document.partition()->logBytes();

@@ -133,7 +133,7 @@ void TrialPanel::readFields()
         if (text.isEmpty()) {
             continue;
         }
-        const GoTarget date = parseGo(text, isLocalZone());
+        const GoTarget date = parseGo(text, shownZone());
         if (name == kTrialDateRow && date.kind == GoTarget::Kind::Time && date.number >= 0) {
             typed.now = core::TimestampMs{date.number};
         } else if (const std::optional<std::string> value = core::typedSettingValue(name, text.toStdString())) {

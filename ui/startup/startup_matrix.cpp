@@ -7,6 +7,7 @@
 
 #include <algorithm>
 
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
 #include "ui/widgets/fonts.h"
 #include "ui/widgets/icons.h"
@@ -79,7 +80,7 @@ bool StartMatrixModel::Row::alwaysFails() const
 void StartMatrixModel::refresh(const Document& document)
 {
     const Starts& starts = document.starts();
-    const core::Coverage coverage = document.coverage();
+    const core::Coverage coverage = Checks::of(document).coverage();
     std::vector<Row> rows;
     for (std::size_t line = 0; line < core::releaseLines().size(); ++line) {
         const bool same = line > 0 && sameResult(starts.at(line, false), starts.at(line - 1, false)) &&
@@ -92,7 +93,7 @@ void StartMatrixModel::refresh(const Document& document)
         for (const bool clean : {false, true}) {
             if (const StartHandle start = starts.at(line, clean)) {
                 row.cells[clean ? 1 : 0] =
-                    core::whatIfStartup(document.findings(), *start, document.partition()->highWatermark, coverage);
+                    core::whatIfStartup(Checks::of(document).findings(), *start, document.partition()->highWatermark, coverage);
             }
         }
         rows.push_back(std::move(row));

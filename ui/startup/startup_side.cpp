@@ -6,6 +6,7 @@
 
 #include "core/broker/startup/what_if.h"
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 #include "ui/document/open_question.h"
 #include "ui/widgets/fact_list.h"
 #include "ui/widgets/fonts.h"
@@ -167,7 +168,7 @@ void StartupSide::predictWithoutIndexes(Document& document)
     if (document.partition() == nullptr || !document.hasSettings()) {
         return;
     }
-    document.run<StartHandle>(
+    Jobs::of(document).run<StartHandle>(
         this, QStringLiteral("what-if"), tr("Predicting startup without index files"),
         [partition = document.sharedPartition(),
          subject = document.subject()](const core::RunContext& context) -> core::Result<StartHandle> {

@@ -8,6 +8,7 @@
 
 #include <algorithm>
 
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
 #include "ui/document/selection.h"
 #include "ui/startup/startup_actions.h"
@@ -84,7 +85,7 @@ StartupView::StartupView(const ViewContext& context, QWidget* parent)
         }
         refresh();
     });
-    connect(&document, &Document::verdictChanged, this, &StartupView::refresh);
+    connect(&context_.checks, &Checks::verdictChanged, this, &StartupView::refresh);
     connect(&document.starts(), &Starts::contextChanged, this, &StartupView::refresh);
     connect(&document.starts(), &Starts::otherPredicted, this, &StartupView::refresh);
     refresh();

@@ -1,6 +1,7 @@
 #include "ui/timeline/crosshair.h"
 
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 
 namespace ui {
 
@@ -50,7 +51,7 @@ core::Offset Crosshair::snapped(core::Offset clicked) const
 void Crosshair::read(const Aim& aim)
 {
     isReading_ = true;
-    document_.run<core::NearestEntry>(
+    Jobs::of(document_).run<core::NearestEntry>(
         this, QStringLiteral("crosshair"), {},
         [partition = document_.sharedPartition(), aim](const core::RunContext&) -> core::Result<core::NearestEntry> {
             return core::nearestEntry(*partition, aim.file, aim.offset, aim.reach)

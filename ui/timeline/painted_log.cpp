@@ -5,6 +5,7 @@
 #include "core/diagnosis/replica_survey/replica_survey.h"
 #include "core/report/ticket/group_marks.h"
 #include "core/report/ticket/report_damage.h"
+#include "ui/document/checks.h"
 
 namespace ui {
 
@@ -115,11 +116,12 @@ core::TimelineRow paintedLog(Document& document)
 
     // If the replicas differ, start from this replica's row in their comparison.
     std::optional<core::TimelineRow> compared;
-    const bool differs = std::ranges::any_of(document.findings(), [](const core::Finding& finding) {
+    const bool differs = std::ranges::any_of(Checks::of(document).findings(), [](const core::Finding& finding) {
         return finding.has(core::Trait::Replicas) && core::isProblem(finding);
     });
     // The assessment is that of the open replica, so it has at most one comparison.
-    if (const auto checked = document.assessment(); differs && checked != nullptr && !checked->replicas.empty()) {
+    if (const auto checked = Checks::of(document).assessment();
+        differs && checked != nullptr && !checked->replicas.empty()) {
         const core::SurveyedPartition& survey = checked->replicas.front();
         const std::vector<core::TimelineRow> rows = core::comparedRows(survey.partition, survey.comparison);
         for (std::size_t i = 0; i < rows.size(); ++i) {
@@ -131,8 +133,8 @@ core::TimelineRow paintedLog(Document& document)
 
     const StartHandle start = knownStart(document);
     const core::PartitionStart* const startup = start != nullptr ? start->partition() : nullptr;
-    core::TimelineRow row =
-        paintedLog(*partition, document.glance().logEnd, document.findings(), startup, compared ? &*compared : nullptr);
+    core::TimelineRow row = paintedLog(*partition, document.glance().logEnd, Checks::of(document).findings(), startup,
+                                       compared ? &*compared : nullptr);
     const ShownAffected& affected = ShownAffected::of(document);
     const std::shared_ptr<const core::Account> account = ShownAccount::of(document).account();
     if (affected.ofReplica() != nullptr && account != nullptr) {

@@ -1,6 +1,7 @@
 #include "ui/timeline/range_gauge.h"
 
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 #include "ui/timeline/timeline_canvas.h"
 
 namespace ui {
@@ -33,7 +34,7 @@ void RangeGauge::follow()
     if (!isReading_) {
         return;
     }
-    document_.run<core::RangeFigures>(
+    Jobs::of(document_).run<core::RangeFigures>(
         this, QStringLiteral("gauge"), {},
         [partition = document_.sharedPartition(), range = *wanted](const core::RunContext& run) {
             return core::measureRange(*partition, {{range.from}, {range.to}}, run);

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 #include "ui/timeline/timeline_canvas.h"
 
 namespace ui {
@@ -60,7 +62,7 @@ void RateFeed::restart()
 std::vector<core::TrafficRequest> RateFeed::newRequests()
 {
     const TimelineData& data = canvas_.data();
-    const core::Coverage coverage = document_.coverage();
+    const core::Coverage coverage = Checks::of(document_).coverage();
     const bool isChecked = coverage.progress == core::Coverage::Progress::Done && coverage.depth != core::Depth::Glance;
     const core::Offset compactedEnd = endOfCompactedOffsets(data.account.get());
     const SegmentRows shown = shownSegments(data, canvas_.axis(), canvas_.scale());
@@ -98,7 +100,7 @@ void RateFeed::read()
     }
 
     isReading_ = true;
-    document_.run<Traffic>(
+    Jobs::of(document_).run<Traffic>(
         this, QStringLiteral("traffic"), {},
         [partition = document_.sharedPartition(), settings = document_.settings(),
          requests](const core::RunContext& run) { return core::readTraffic(*partition, settings, requests, run); },

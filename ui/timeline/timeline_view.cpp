@@ -15,7 +15,10 @@
 
 #include "core/diagnosis/catalogue/marks.h"
 #include "core/diagnosis/offsets/offset_jumps.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
+#include "ui/document/following.h"
+#include "ui/document/jobs.h"
 #include "ui/document/names.h"
 #include "ui/document/navigator.h"
 #include "ui/document/pins.h"
@@ -174,7 +177,7 @@ TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
     connect(gauge_, &RangeGauge::measured, this, &View::loadedChanged);
     connect(canvas_, &TimelineCanvas::aimed, this,
             [this](const std::optional<Crosshair::Aim>& aim) { aim ? crosshair_.moveTo(*aim) : crosshair_.hide(); });
-    connect(&context.document, &Document::scanAdvanced, this, &TimelineView::takeReach);
+    connect(&context.checks, &Checks::scanAdvanced, this, &TimelineView::takeReach);
     connect(zoom_->menu(), &QMenu::aboutToShow, this, &TimelineView::fillZoomMenu);
     connect(traffic_, &TrafficView::heightChanged, this, &TimelineView::fitHeight);
     connect(traffic_, &View::loadedChanged, this, &View::loadedChanged);
@@ -236,7 +239,7 @@ TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
     });
     connect(canvas_, &TimelineCanvas::landed, this, &View::loadedChanged);
     connect(&context.document, &Document::glanceReady, this, &TimelineView::reload);
-    connect(&context.document, &Document::logGrew, this, &TimelineView::grow);
+    connect(&context.following, &Following::logGrew, this, &TimelineView::grow);
     connect(&shrink_, &ShrinkFeed::changed, this, &TimelineView::takeShrinkMarks);
     connect(&matches_, &ShownMatches::changed, this, &TimelineView::takeMatches);
     connect(matchLane_, &MatchLane::offsetChosen, this, [this](qint64 offset) {
@@ -247,8 +250,8 @@ TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
     connect(consumerLane_, &ConsumerLane::markChosen, this, [this](std::size_t mark) {
         choose({TimelineLane::Findings, mark});
     });
-    connect(&context.document, &Document::findingsChanged, this, &TimelineView::takeFindings);
-    connect(&context.document, &Document::verdictChanged, this, &TimelineView::takeHarms);
+    connect(&context.checks, &Checks::findingsChanged, this, &TimelineView::takeFindings);
+    connect(&context.checks, &Checks::verdictChanged, this, &TimelineView::takeHarms);
     connect(&context.document.starts(), &Starts::predicted, this, &TimelineView::takeStart);
     connect(&context.document.starts(), &Starts::contextChanged, this, &TimelineView::takeStart);
     connect(&context.selection, &SelectionModel::changed, this, &TimelineView::followSelection);
@@ -328,7 +331,7 @@ void TimelineView::reload()
     TimelineData shown;
     if (const core::PartitionDir* partition = document.partition()) {
         shown = timelineData(*partition, document.glance().segments, document.glance().logEnd,
-                             segmentStarts(*partition, document.findings()));
+                             segmentStarts(*partition, context_.checks.findings()));
     }
     reading_.reset();
     judging_ = false;
@@ -405,7 +408,7 @@ void TimelineView::read()
     ScopeRecords& records = ScopeRecords::of(document);
     const std::shared_ptr<const core::RecordList> list = records.list();
     const std::optional<std::size_t> listed = records.partitionOf(decodedName(partition->dir));
-    document.run<Read>(
+    context_.jobs.run<Read>(
         this, QStringLiteral("closeUp"), QString(),
         [partition, starts, stretch, insides, list, listed](const core::RunContext& context) -> core::Result<Read> {
             Read found;
@@ -449,7 +452,7 @@ void TimelineView::readOutcomes(const core::CloseUp& closeUp)
         outcomes_ = std::make_shared<const core::TxnOutcomes>(*context_.document.partition());
     }
     judging_ = true;
-    context_.document.run<core::CloseUp>(
+    context_.jobs.run<core::CloseUp>(
         this, QStringLiteral("outcomes"), QString(),
         [closeUp, outcomes = outcomes_](const core::RunContext& context) -> core::Result<core::CloseUp> {
             core::CloseUp completed = closeUp;
@@ -471,12 +474,12 @@ void TimelineView::loadTransactions()
     Document& document = context_.document;
     const std::shared_ptr<const core::PartitionDir> partition = document.sharedPartition();
     if (transactions_ != Loading::Waiting || partition == nullptr || document.stage() != Document::Stage::Ready ||
-        document.coverage().progress == core::Coverage::Progress::Stopped) {
+        Checks::of(document).coverage().progress == core::Coverage::Progress::Stopped) {
         return;
     }
     constexpr std::uint64_t kUnlistedBytes = std::uint64_t{256} << 20;
     transactions_ = Loading::Running;
-    document.run<Spans>(
+    Jobs::of(document).run<Spans>(
         this, QStringLiteral("transactions"),
         partition->logBytes() > kUnlistedBytes ? tr("Reading transactions") : QString(),
         [partition, subject = document.subject()](const core::RunContext& context) -> core::Result<Spans> {
@@ -559,7 +562,7 @@ void TimelineView::takeReach()
 {
     const std::optional<ScanReach> ofSearch = matches_.isFiltered() ? matches_.reach() : std::nullopt;
     std::optional<UnreadPart> unread;
-    if (const std::optional<ScanReach> reach = ofSearch ? ofSearch : context_.document.scanReach()) {
+    if (const std::optional<ScanReach> reach = ofSearch ? ofSearch : context_.checks.scanReach()) {
         unread = {.from = reach->offset.value, .isStopped = reach->isStopped, .isOfSearch = ofSearch.has_value()};
     }
     canvas_->setUnread(unread);
@@ -690,14 +693,14 @@ bool TimelineView::isInWorkspace() const
 
 void TimelineView::takeFindings()
 {
-    const std::vector<core::Finding>& findings = context_.document.findings();
+    const std::vector<core::Finding>& findings = context_.checks.findings();
     const core::PartitionDir* const partition = context_.document.partition();
     if (partition != nullptr && segmentStarts(*partition, findings) != canvas_->data().starts) {
         reload(); // which comes back here
         return;
     }
     std::set<std::size_t> witnesses;
-    for (const core::Incident& incident : context_.document.verdict().incidents) {
+    for (const core::Incident& incident : context_.checks.verdict().incidents) {
         // One fault has one mark. Other corrupt bytes and the other entries of a wrong index are places of their own.
         for (const std::size_t i : incident.related) {
             if (std::max(i, incident.cause) < findings.size() && !findings[incident.cause].file.ends_with("index") &&
@@ -778,7 +781,7 @@ void TimelineView::followSelection()
 /// The mark of the finding that led to a selection: at the place selected, else its first.
 std::optional<std::size_t> TimelineView::markOf(const Selection& selection) const
 {
-    const auto& findings = context_.document.findings();
+    const auto& findings = context_.checks.findings();
     const std::string id = selection.finding.toStdString();
     const std::string file = encodedName(selection.file);
     std::optional<std::size_t> first;
@@ -844,7 +847,7 @@ void TimelineView::choose(const TimelineItem& item)
     if (item.lane == TimelineLane::Findings) {
         const TimelineMark& mark = shown.marks[item.row];
         context_.selection.select(
-            selectionOf(context_.document.findings()[mark.finding], mark.place, context_.document.findings()), this);
+            selectionOf(context_.checks.findings()[mark.finding], mark.place, context_.checks.findings()), this);
     } else if (const core::Segment* const files = filesOfRow(partition, shown, item.segment())) {
         context_.selection.select({.dir = decodedName(partition->dir),
                                    .file = decodedName(files->log.name),

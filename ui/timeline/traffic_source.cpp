@@ -3,7 +3,10 @@
 
 #include "ui/timeline/traffic_source.h"
 
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
+#include "ui/document/following.h"
+#include "ui/document/jobs.h"
 #include "ui/document/listed_query.h"
 #include "ui/document/scope_records.h"
 #include "ui/document/shown_matches.h"
@@ -58,7 +61,7 @@ TrafficSource::TrafficSource(Document& document, QObject* parent)
     });
     connect(&topic_, &ShownTopic::changed, this, &TrafficSource::takeLog);
     connect(&ShownMatches::of(document), &ShownMatches::changed, this, &TrafficSource::takeMatches);
-    connect(&document, &Document::verdictChanged, this, [this] { soon_.start(0); });
+    connect(&Checks::of(document), &Checks::verdictChanged, this, [this] { soon_.start(0); });
     connect(&document, &Document::settingsReady, this, [this] {
         wantsEvents_ = true;
         soon_.start(0);
@@ -139,7 +142,7 @@ void TrafficSource::readEvents()
     using Events = std::vector<core::TrafficEvent>;
     wantsEvents_ = false;
     readsEvents_ = true;
-    document_.run<Events>(
+    Jobs::of(document_).run<Events>(
         this, QStringLiteral("events"), QString(),
         [subject = document_.subject(), list = ScopeRecords::of(document_).list()](const core::RunContext& context) {
             return core::trafficEvents(subject.get(), *list, context);
@@ -192,9 +195,10 @@ bool TrafficSource::mayWalk() const
     if (isStopped_) {
         return false;
     }
-    const bool isChecked =
-        document_.stage() == Document::Stage::Ready && document_.coverage().progress == core::Coverage::Progress::Done;
-    return wantsExactBars_ || topic_.log()->bytes <= kInstantlyReadBytes || (isChecked && !document_.isFollowing());
+    const bool isChecked = document_.stage() == Document::Stage::Ready &&
+                           Checks::of(document_).coverage().progress == core::Coverage::Progress::Done;
+    return wantsExactBars_ || topic_.log()->bytes <= kInstantlyReadBytes ||
+           (isChecked && !Following::of(document_).isOn());
 }
 
 void TrafficSource::walk()
@@ -266,7 +270,7 @@ void TrafficSource::run(Step step, const QString& title,
                         const std::function<void(KnownTraffic::Shared)>& done)
 {
     step_ = step;
-    document_.run<KnownTraffic::Shared>(
+    Jobs::of(document_).run<KnownTraffic::Shared>(
         this, QStringLiteral("graph"), title,
         [work = std::move(work)](const core::RunContext& context) -> core::Result<KnownTraffic::Shared> {
             ASSIGN_OR_RETURN(core::Traffic traffic, work(context));
@@ -289,7 +293,7 @@ void TrafficSource::run(Step step, const QString& title,
 void TrafficSource::cancel()
 {
     if (std::exchange(step_, Step::None) != Step::None) {
-        document_.stop(this, QStringLiteral("graph"));
+        Jobs::of(document_).stop(this, QStringLiteral("graph"));
     }
 }
 

@@ -6,7 +6,10 @@
 #include <set>
 
 #include "core/diagnosis/offsets/account.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
+#include "ui/document/following.h"
+#include "ui/document/jobs.h"
 #include "ui/document/listed_query.h"
 #include "ui/document/names.h"
 #include "ui/document/navigator.h"
@@ -97,7 +100,7 @@ TrafficView::TrafficView(const ViewContext& context, QWidget* parent)
     connect(source_, &TrafficSource::changed, this, &TrafficView::refreshContent);
     connect(source_, &TrafficSource::loadedChanged, this, &View::loadedChanged);
     connect(&listed_, &ListedQuery::timeSelected, this, [this] { graph_->setSelected(listed_.selectedTime()); });
-    connect(&context.document, &Document::verdictChanged, this, &TrafficView::takeFaults);
+    connect(&context.checks, &Checks::verdictChanged, this, &TrafficView::takeFaults);
     connect(&context.selection, &SelectionModel::changed, this, &TrafficView::followSelection);
     // Queued, because the window takes over the time zone by the same signal.
     connect(&context.preferences, &Preferences::changed, this, &TrafficView::refreshContent, Qt::QueuedConnection);
@@ -165,12 +168,12 @@ void TrafficView::takeFaults()
 {
     const Document& document = context_.document;
     const TopicLog& log = *topic_.log();
-    const SharedAssessment checked = log.partitions.empty() ? nullptr : document.assessment();
+    const SharedAssessment checked = log.partitions.empty() ? nullptr : context_.checks.assessment();
     if (std::exchange(assessment_, checked) == checked) {
         return;
     }
     // A topic that is followed has grown since the check.
-    amount_ = checked != nullptr && !document.isFollowing() ? amountOfTopic(log, *checked) : std::nullopt;
+    amount_ = checked != nullptr && !context_.following.isOn() ? amountOfTopic(log, *checked) : std::nullopt;
     faults_ = checked != nullptr ? faultsOfTopic(log, *checked, document.caseMap(), document.scope())
                                  : std::vector<TopicFault>();
     refreshContent();
@@ -221,7 +224,7 @@ void TrafficView::followSelection()
 void TrafficView::selectRecord(std::size_t partition, const Lookup& lookUp)
 {
     isLookingUp_ = true;
-    context_.document.run<Selection>(
+    context_.jobs.run<Selection>(
         this, QStringLiteral("record"), QString(),
         [list = ScopeRecords::of(context_.document).list(), partition,
          lookUp](const core::RunContext& context) -> core::Result<Selection> {

@@ -17,12 +17,17 @@ namespace ui {
 
 namespace {
 
-bool g_localZone = false; // only the GUI thread words anything by it
-
-QDateTime dateTime(std::int64_t ms, bool local)
+/// Only the GUI thread uses it. A Wording takes it along to a job.
+std::shared_ptr<const core::ShownZone>& zoneOfWindows()
 {
-    const QDateTime utc = QDateTime::fromMSecsSinceEpoch(ms, QTimeZone::utc());
-    return local ? utc.toLocalTime() : utc;
+    static auto zone = std::make_shared<const core::ShownZone>();
+    return zone;
+}
+
+QDateTime dateTime(std::int64_t ms, const core::ShownZone& zone)
+{
+    const auto aheadSeconds = static_cast<int>(zone.aheadMsAt(core::TimestampMs{ms}) / 1000);
+    return QDateTime::fromMSecsSinceEpoch(ms, QTimeZone::utc()).toOffsetFromUtc(aheadSeconds);
 }
 
 /// Years that a calendar shows; what is outside is shown as its number.
@@ -41,7 +46,7 @@ Wording Wording::ofWindow()
 {
     Wording wording;
     wording.translator_ = currentTranslator();
-    wording.localZone_ = g_localZone;
+    wording.zone_ = zoneOfWindows();
     return wording;
 }
 
@@ -78,7 +83,7 @@ QString Wording::text(const core::TextArg& arg) const
     case core::TextArg::Kind::Size:
         return bytes(static_cast<std::uint64_t>(arg.number));
     case core::TextArg::Kind::Time:
-        return time(arg.number);
+        return arg.text.empty() ? time(arg.number) : QString::fromStdString(core::timeText(arg, *zone_));
     case core::TextArg::Kind::Duration:
         return duration(arg.number);
     case core::TextArg::Kind::Hex32:
@@ -128,7 +133,7 @@ QString Wording::time(std::int64_t ms) const
     if (!hasDate(ms)) {
         return word(kPlainMs).arg(ms);
     }
-    return dateTime(ms, localZone_).toString(QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz"));
+    return dateTime(ms, *zone_).toString(QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz"));
 }
 
 QString Wording::duration(std::int64_t ms) const
@@ -232,7 +237,7 @@ QString formatTimeShort(std::int64_t ms)
 {
     //: a short date in QDate::toString() form, as in "28 Nov 2025"
     const QString form = QCoreApplication::translate("ui::Words", "d MMM yyyy");
-    return hasDate(ms) ? QLocale().toString(dateTime(ms, g_localZone).date(), form) : formatTime(ms);
+    return hasDate(ms) ? QLocale().toString(dateTime(ms, shownZone()).date(), form) : formatTime(ms);
 }
 
 QString localizedSource(const char* coreText)
@@ -247,22 +252,22 @@ QString formatDuration(std::int64_t ms)
 
 QDateTime shownDateTime(std::int64_t ms)
 {
-    return dateTime(ms, g_localZone);
+    return dateTime(ms, shownZone());
 }
 
 QString zoneName()
 {
-    return g_localZone ? QDateTime::currentDateTime().timeZoneAbbreviation() : QStringLiteral("UTC");
+    return QString::fromStdString(shownZone().name);
 }
 
-void setLocalZone(bool local)
+const core::ShownZone& shownZone()
 {
-    g_localZone = local;
+    return *zoneOfWindows();
 }
 
-bool isLocalZone()
+void setShownZone(core::ShownZone zone)
 {
-    return g_localZone;
+    zoneOfWindows() = std::make_shared<const core::ShownZone>(std::move(zone));
 }
 
 } // namespace ui

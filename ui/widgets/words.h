@@ -6,6 +6,7 @@
 
 #include <concepts>
 
+#include "core/base/shown_zone.h"
 #include "core/base/text.h"
 #include "core/format/field.h"
 
@@ -33,7 +34,7 @@ private:
 
     const QTranslator* translator_ = nullptr;
     QLocale locale_ = {};
-    bool localZone_ = false;
+    std::shared_ptr<const core::ShownZone> zone_ = {};
 };
 
 // The same as the window says it.
@@ -64,8 +65,9 @@ QString formatTime(std::int64_t ms);                // 2025-11-28 09:00:00.000, 
 QString formatTimeShort(std::int64_t ms);           // 28 Nov 2025
 QString formatDuration(std::int64_t ms);            // 2 d 3 h
 QDateTime shownDateTime(std::int64_t ms);           // in the shown zone
-QString zoneName();                                 // "UTC"
-void setLocalZone(bool local);                      // else UTC
-bool isLocalZone();
+QString zoneName();                                 // "UTC", "Asia/Shanghai"
+/// All windows show their times in one zone.
+const core::ShownZone& shownZone();
+void setShownZone(core::ShownZone zone);
 
 } // namespace ui

@@ -1,5 +1,6 @@
 #include "ui/window/bar_actions.h"
 
+#include "ui/document/checks.h"
 #include "ui/document/scan_words.h"
 #include "ui/overview/partitions_view.h"
 #include "ui/plan/quick_rebuild.h"
@@ -23,7 +24,7 @@ BarActions::BarActions(MainWindow& window, Workspace& workspace)
             [this] { workspace_.selection().visit({}, {}, QStringLiteral("overview")); });
 
     connect(rebuild_, &QuickRebuild::changed, this, &BarActions::tellOfRebuild);
-    connect(&document, &Document::verdictChanged, this, &BarActions::refresh);
+    connect(&Checks::of(document), &Checks::verdictChanged, this, &BarActions::refresh);
     connect(&document.starts(), &Starts::contextChanged, this, &BarActions::refresh);
     connect(&workspace.context().preferences, &Preferences::changed, this, &BarActions::refresh);
     connect(&workspace, &Workspace::pageChanged, this, [this] {
@@ -78,7 +79,7 @@ void BarActions::checkAgain()
 {
     Document& document = workspace_.document();
     if (!ScanWords::notChecked(document).isEmpty()) {
-        document.check(); // what it has read is not read again
+        Checks::of(document).start(); // what it has read is not read again
     } else {
         document.reload();
     }

@@ -15,6 +15,7 @@
 #include "core/io/path.h"
 #include "core/remedy/repair/planner/offered_repairs.h"
 #include "core/remedy/steps/case_fixes.h"
+#include "ui/document/checks.h"
 #include "ui/document/demo.h"
 #include "ui/document/document.h"
 #include "ui/document/failing_disk.h"
@@ -80,15 +81,15 @@ BarWords wordsOfBrief(const core::Brief& brief)
 
 core::Brief briefSoFar(const Document& document)
 {
-    const SharedAssessment result = document.assessment();
-    core::Coverage coverage = document.coverage();
-    if (!document.isAssessed()) {
+    const SharedAssessment result = Checks::of(document).assessment();
+    core::Coverage coverage = Checks::of(document).coverage();
+    if (!Checks::of(document).isAssessed()) {
         coverage.progress = core::Coverage::Progress::Reading;
     } else if (result != nullptr && result->verdict.problem.severity && result->steps.empty()) {
         coverage.progress = core::Coverage::Progress::Stopped; // during the rehearsal
     }
 
-    core::Brief brief = core::briefOf(document.verdict(), coverage,
+    core::Brief brief = core::briefOf(Checks::of(document).verdict(), coverage,
                                       result != nullptr ? std::span(result->steps) : std::span<const core::Step>(),
                                       [](const core::Text& text) { return localized(text).toStdString(); });
     if (result != nullptr && result->verdict.notice) {
@@ -105,7 +106,7 @@ std::vector<const core::CaseIncident*> incidentsInView(const Document& document,
 /// The worst problem of the open partition on any broker; null if none is known.
 const core::CaseIncident* problemOfAnyReplica(const Document& document)
 {
-    const SharedAssessment whole = document.caseAssessment();
+    const SharedAssessment whole = Checks::of(document).caseAssessment();
     const CaseReplica* const open = document.openReplica();
     if (whole == nullptr || open == nullptr) {
         return nullptr;
@@ -147,7 +148,7 @@ void leadWith(const core::CaseIncident& problem, BarContent& bar)
 
 void chooseHeadline(Document& document, const core::Brief& brief, const BarPlace& place, BarContent& bar)
 {
-    const SharedAssessment result = document.assessment();
+    const SharedAssessment result = Checks::of(document).assessment();
     if (result == nullptr) {
         return;
     }
@@ -159,8 +160,8 @@ void chooseHeadline(Document& document, const core::Brief& brief, const BarPlace
 
     // An all-clear names what is in view if other parts of the case may have problems.
     const core::Text part = core::sentence("%1", {core::arg::words(document.scopeTitle().toStdString())});
-    const bool isPartOfMore =
-        document.partition() != nullptr && (document.caseMap().brokers.size() > 1 || !document.caseProblems().empty());
+    const bool isPartOfMore = document.partition() != nullptr &&
+                              (document.caseMap().brokers.size() > 1 || !Checks::of(document).caseProblems().empty());
 
     if (!lead.problems.empty()) {
         leadWith(lead.headline, bar);
@@ -191,7 +192,7 @@ QString addRepairs(Document& document, BarContent& bar)
         return total;
     }
 
-    const SharedAssessment result = document.assessment();
+    const SharedAssessment result = Checks::of(document).assessment();
     const bool hasJustRepaired = document.hasWritten() && result != nullptr && result->followUps != nullptr &&
                                  !result->followUps->repairs.empty();
     const bool followsRepair =
@@ -215,15 +216,16 @@ QString addRepairs(Document& document, BarContent& bar)
 
 core::StartPermission permissionInBar(const Document& document)
 {
+    const Checks& checks = Checks::of(document);
     // The steps can still add a hold.
-    const SharedAssessment whole = document.caseAssessment();
-    if (whole != nullptr && document.usesCaseAssessment() && document.isAssessed()) {
+    const SharedAssessment whole = checks.caseAssessment();
+    if (whole != nullptr && checks.usesCaseAssessment() && checks.isAssessed()) {
         return core::toldPermission(*whole);
     }
 
     // After a repair only the open partition is checked again. That allows no start, and ends no hold of another.
     if (!document.starts().isChanged()) {
-        for (const CaseProblem& problem : document.caseProblems()) {
+        for (const CaseProblem& problem : checks.caseProblems()) {
             if (!problem.holds.brokers.empty()) {
                 return problem.holds;
             }
@@ -235,8 +237,9 @@ core::StartPermission permissionInBar(const Document& document)
 /// Returns what the second line says of the next start, after the warning that it may set.
 QString addStart(const Document& document, BarContent& bar)
 {
+    const Checks& checks = Checks::of(document);
     StartWords& start = bar.words.start;
-    const bool isPredicted = document.partition() != nullptr && start.look != Look::Info && document.isAssessed();
+    const bool isPredicted = document.partition() != nullptr && start.look != Look::Info && checks.isAssessed();
     if (document.starts().isChanged()) {
         start.headline = VerdictBar::tr("%1 (assumed)").arg(start.headline);
     }
@@ -244,7 +247,7 @@ QString addStart(const Document& document, BarContent& bar)
 
     // A partition that was opened alone has no permission.
     const core::StartPermission permission = permissionInBar(document);
-    const bool startDoesHarm = start.look == Look::Block || document.verdict().startup.lostRecords > 0;
+    const bool startDoesHarm = start.look == Look::Block || checks.verdict().startup.lostRecords > 0;
     if (permission.brokers.empty() && isPredicted && startDoesHarm) {
         bar.warning = closedParagraphOf({predicted});
         return {};
@@ -262,7 +265,7 @@ QString addStart(const Document& document, BarContent& bar)
     }
     if (permission.state() == core::StartState::Unknown) {
         // As in the terminal, an all-clear of files that were read in full raises no doubt.
-        const SharedAssessment whole = document.caseAssessment();
+        const SharedAssessment whole = checks.caseAssessment();
         const bool isTold = whole == nullptr || !core::shownPermission(*whole).empty();
         return isTold && !document.isLive() ? start.headline : predicted;
     }
@@ -276,7 +279,8 @@ QString addStart(const Document& document, BarContent& bar)
 
 void chooseButton(const Document& document, const QuickRebuild& rebuild, const BarPlace& place, BarWords& words)
 {
-    const SharedAssessment result = document.assessment();
+    const Checks& checks = Checks::of(document);
+    const SharedAssessment result = checks.assessment();
     const bool canWrite = result != nullptr && document.isOnDisk() && !document.isLive();
     const bool planTakesReplica =
         canWrite && words.button == BarButton::ShowFix && !core::partitionsNeedingReplica(*result).empty();
@@ -284,7 +288,7 @@ void chooseButton(const Document& document, const QuickRebuild& rebuild, const B
         words.button = BarButton::Plan;
         words.count = place.chosenPartitions;
     }
-    if (isOnFailingDisk(document) && (words.button == BarButton::Plan || document.verdict().problem.severity)) {
+    if (isOnFailingDisk(document) && (words.button == BarButton::Plan || checks.verdict().problem.severity)) {
         words.button = BarButton::ShowFix;
     }
     if (words.button == BarButton::Plan && !document.isOnDisk()) {
@@ -295,7 +299,7 @@ void chooseButton(const Document& document, const QuickRebuild& rebuild, const B
         words.button = BarButton::Rebuild;
         words.count = pluralCount(offer.files);
     }
-    if (words.look == Look::Ok && document.isAssessed() && isInExercise(document.path())) {
+    if (words.look == Look::Ok && checks.isAssessed() && isInExercise(document.path())) {
         words.button = BarButton::NextExercise;
     }
 }
@@ -312,8 +316,9 @@ bool pageHasButton(const Document& document, const QString& page, BarButton butt
 /// What limits the verdict, or what the user should know before the button.
 QString remarkOn(const Document& document, const BarContent& bar)
 {
+    const Checks& checks = Checks::of(document);
     const BarWords& words = bar.words;
-    if (words.keepsAdvice || document.isLive() || !document.isAssessed()) {
+    if (words.keepsAdvice || document.isLive() || !checks.isAssessed()) {
         return words.adviceText;
     }
     if (words.look == Look::Info && !words.hasFinding) {
@@ -323,12 +328,12 @@ QString remarkOn(const Document& document, const BarContent& bar)
         return VerdictBar::tr("The rebuild loses nothing, and can be undone.");
     }
 
-    const SharedAssessment result = document.assessment();
+    const SharedAssessment result = checks.assessment();
     if (document.isLogDir() && result != nullptr && bar.warning.isEmpty()) {
         return localized(core::phraseOf(result->summary).lead); // the Overview has the steps and the caveats
     }
     const auto problems =
-        std::ranges::count(document.verdict().incidents, core::Incident::Kind::Problem, &core::Incident::kind);
+        std::ranges::count(checks.verdict().incidents, core::Incident::Kind::Problem, &core::Incident::kind);
     if (document.partition() != nullptr && problems > 1) {
         return VerdictBar::tr("%Ln more problem(s).", nullptr, static_cast<int>(problems - 1));
     }
@@ -366,7 +371,8 @@ BarContent contentOfQuestion(const Document& document, const core::Assessment& r
 
 BarContent barContentOf(Document& document, const QuickRebuild& rebuild, const BarPlace& place)
 {
-    const SharedAssessment result = document.assessment();
+    const Checks& checks = Checks::of(document);
+    const SharedAssessment result = checks.assessment();
     if (result != nullptr && result->question != nullptr &&
         document.statedSource() == core::StartOptions::Source::Auto) {
         return contentOfQuestion(document, *result);
@@ -374,13 +380,13 @@ BarContent barContentOf(Document& document, const QuickRebuild& rebuild, const B
 
     const core::Brief brief = briefSoFar(document);
     BarContent bar{.words = wordsOfBrief(brief), .offersReport = !document.isPrediction()};
-    bar.words.start = wordStart(document.verdict().startup);
-    bar.words.start.details += localizedAll(document.verdict().startup.notes);
+    bar.words.start = wordStart(checks.verdict().startup);
+    bar.words.start.details += localizedAll(checks.verdict().startup.notes);
     bar.words.start.details.removeDuplicates();
 
     const bool listsAllProblems = place.page == u"overview" && !document.canGoUp();
-    if (!listsAllProblems && document.isAssessed()) { // until then, a button may come and push the link aside
-        for (const CaseProblem& problem : document.caseProblems()) {
+    if (!listsAllProblems && checks.isAssessed()) { // until then, a button may come and push the link aside
+        for (const CaseProblem& problem : checks.caseProblems()) {
             bar.elsewhere.push_back(problem.sign);
         }
     }

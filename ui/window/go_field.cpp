@@ -160,7 +160,7 @@ void GoField::refresh()
 {
     list_->clear();
     runs_.clear();
-    const GoTarget target = parseGo(text(), isLocalZone());
+    const GoTarget target = parseGo(text(), shownZone());
     if (const auto matches = core::scanPastedText(text().toStdString()); !matches.empty()) {
         listExplanation(tr("Explain: %1").arg(localizedSource(matches.front().message->title)));
     } else if (target.kind == GoTarget::Kind::Command) {
@@ -172,7 +172,7 @@ void GoField::refresh()
         const QString reading = navigator_ == nullptr ? QString() : navigator_->describe(target);
         if (!reading.isEmpty()) {
             // A time such as -2h counts from the moment of the choice.
-            addRow(reading, [this] { goTo(parseGo(text(), isLocalZone())); });
+            addRow(reading, [this] { goTo(parseGo(text(), shownZone())); });
             listTimes(target);
             if (ofCase_ || core::parseFindQuery(text().trimmed().toStdString())) { // a number or time in quotes
                 listSearch();
@@ -278,7 +278,7 @@ void GoField::listTimes(const GoTarget& target)
         return;
     }
     const std::string typed = text().toStdString();
-    const core::ShownZone zone = isLocalZone() ? core::ShownZone::Local : core::ShownZone::Utc;
+    const core::ShownZone& zone = shownZone();
     const auto listRecords = [this, zone](const std::string& filter) {
         const core::ParsedBatchFilter parsed = core::parseSearch(filter, zone);
         if (const core::TimeCondition* const time = parsed.filter.onlyTime()) {

@@ -23,7 +23,11 @@
 
 #include "core/io/path.h"
 #include "core/storage/open/open_paste.h"
+#include "ui/document/checks.h"
 #include "ui/document/extract.h"
+#include "ui/document/following.h"
+#include "ui/document/jobs.h"
+#include "ui/document/kept_work.h"
 #include "ui/document/names.h"
 #include "ui/document/preferences.h"
 #include "ui/document/recent.h"
@@ -36,6 +40,7 @@
 #include "ui/overview/pasted_log.h"
 #include "ui/replicas/compare_view.h"
 #include "ui/report/report_work.h"
+#include "ui/saved_case/saved_case_file.h"
 #include "ui/widgets/banner.h"
 #include "ui/widgets/error_words.h"
 #include "ui/widgets/fonts.h"
@@ -55,6 +60,7 @@
 #include "ui/window/whereabouts.h"
 #include "ui/window/window_actions.h"
 #include "ui/window/window_repair.h"
+#include "ui/window/window_work.h"
 
 namespace ui {
 
@@ -128,6 +134,11 @@ MainWindow::MainWindow(Preferences& preferences, Recent& recent, QWidget* parent
     originBar->hide();
     commands_ = new WindowActions(*this, *menus_, preferences_, recent_);
     repairs_ = new RepairActions(*this, preferences_);
+    work_ = new WindowWork(*this, preferences_, recent_);
+    connect(work_, &WindowWork::openRequested, this, &MainWindow::openDocument);
+    connect(start_, &StartPage::forgetRequested, work_, &WindowWork::forget);
+    QMenu* const recentMenu = menus_->submenu(QStringLiteral("file.recent"));
+    connect(recentMenu, &QMenu::aboutToShow, work_, [this, recentMenu] { work_->addToRecentMenu(*recentMenu); });
     connect(layout_, &WindowLayout::changed, commands_, &WindowActions::refreshChecks);
     connect(layout_, &WindowLayout::changed, banner_, &QWidget::raise); // a dock that opens comes to the top
     connect(status_, &StatusLine::jobsRequested, this, [this] { layout_->setShown(QStringLiteral("jobs"), true); });
@@ -265,7 +276,7 @@ void MainWindow::reopen(const QString& path)
 
 void MainWindow::rememberWhereabouts()
 {
-    if (workspace_ != nullptr && workspace_->document().paths().size() == 1) {
+    if (workspace_ != nullptr) {
         recent_.left(workspace_->document().path(), whereaboutsOf(*workspace_));
     }
 }
@@ -276,7 +287,16 @@ void MainWindow::openAll(const QStringList& paths)
         openLesson({paths.front()});
         return;
     }
-    if (paths.isEmpty() || !mayCloseDocument([this, paths] { openAll(paths); })) {
+    if (const auto saved = std::ranges::find_if(paths, isSavedCase); saved != paths.end()) {
+        work_->openSaved(*saved); // it names its files itself
+        return;
+    }
+    openDocument(paths, {});
+}
+
+void MainWindow::openDocument(const QStringList& paths, const std::function<void(Document&)>& opened)
+{
+    if (paths.isEmpty() || !mayCloseDocument([this, paths, opened] { openDocument(paths, opened); })) {
         return;
     }
     QStringList absolute;
@@ -284,7 +304,11 @@ void MainWindow::openAll(const QStringList& paths)
         absolute.push_back(QFileInfo(path).absoluteFilePath());
     }
     absolute.removeDuplicates();
-    adoptWorkspace(new Workspace(std::make_unique<Document>(absolute), *actions_, preferences_, central_));
+    auto document = std::make_unique<Document>(absolute);
+    if (opened) {
+        opened(*document);
+    }
+    adoptWorkspace(new Workspace(std::move(document), *actions_, preferences_, central_));
     for (const QString& path : absolute) {
         recent_.opened(path);
     }
@@ -295,18 +319,14 @@ void MainWindow::addPaths(const QStringList& paths)
     if (workspace_ == nullptr || paths.isEmpty()) {
         return;
     }
-    const auto openTogether = [this, all = workspace_->document().paths() + paths,
-                               given = workspace_->document().givenSettings(),
-                               pasted = workspace_->document().pastedLog()] {
-        openAll(all);
-        workspace_->document().setGivenSettings(given);
-        if (!pasted.empty()) {
-            workspace_->document().setPastedLog(pasted);
-        }
-    };
-    if (mayCloseDocument(openTogether)) {
-        openTogether();
+    if (std::ranges::any_of(paths, isSavedCase)) {
+        openAll(paths);
+        return;
     }
+    const Document& before = workspace_->document();
+    openDocument(before.paths() + paths, [earlier = KeptWork::of(before).handOver()](Document& document) {
+        KeptWork::of(document).continueFrom(earlier);
+    });
 }
 
 void MainWindow::compareWith(const QString& path)
@@ -346,6 +366,7 @@ void MainWindow::openPaste()
     } else if (mayCloseDocument([this] { openPaste(); })) {
         adoptWorkspace(new Workspace(std::make_unique<Document>(QStringList{file->fileName()}), *actions_, preferences_,
                                      central_));
+        KeptWork::of(workspace_->document()).keepInMemory();
         file.release()->setParent(workspace_);
         showPage(QStringLiteral("log"));
     }
@@ -462,13 +483,14 @@ void MainWindow::adoptWorkspace(Workspace* workspace)
         help_->setContext(workspace_ == nullptr ? nullptr : &workspace_->context());
     }
     if (workspace_ == nullptr) {
+        work_->setDocument(nullptr);
         refreshState();
         start_->setFocus();
         return;
     }
     central_->addWidget(workspace_);
     Document& document = workspace_->document();
-    document.listJobsIn(*jobs_);
+    Jobs::of(document).listIn(*jobs_);
     tabRow_->layout()->addWidget(workspace_->tabs());
     crumbs_->setWorkspace(workspace_);
     layout_->setWorkspace(workspace_);
@@ -501,7 +523,8 @@ void MainWindow::adoptWorkspace(Workspace* workspace)
     });
     connect(&document, &Document::stageChanged, this, &MainWindow::refreshState);
     keepRecentInStep(recent_, document);
-    connect(&document, &Document::assessed, actions_, &ActionRegistry::refresh);
+    work_->setDocument(&document);
+    connect(&Checks::of(document), &Checks::assessed, actions_, &ActionRegistry::refresh);
     connect(&document, &Document::glanceReady, this, &MainWindow::focusPage);
     connect(&document, &Document::stageChanged, this, &MainWindow::focusPage);
     connect(&document, &Document::changeUndone, this, [this, &document] {
@@ -515,8 +538,8 @@ void MainWindow::adoptWorkspace(Workspace* workspace)
         banner_->show({QStringLiteral("changed"), tr("Files changed on disk since they were read."), tr("Reload"),
                        [this] { workspace_->document().reload(); }});
     });
-    connect(&document, &Document::jobStarted, actions_, &ActionRegistry::refresh);
-    connect(&document, &Document::jobFinished, actions_, &ActionRegistry::refresh);
+    connect(&Jobs::of(document), &Jobs::started, actions_, &ActionRegistry::refresh);
+    connect(&Jobs::of(document), &Jobs::finished, actions_, &ActionRegistry::refresh);
     connect(&workspace_->selection(), &SelectionModel::historyChanged, actions_, &ActionRegistry::refresh);
     connect(workspace_, &Workspace::pageChanged, this, [this](const QString& page) {
         layout_->setPage(page);
@@ -563,10 +586,10 @@ void MainWindow::connectPageRequests()
         banner_->remove(QStringLiteral("written"));
         banner_->show({QStringLiteral("notice"), sentence, {}});
     });
-    connect(&document, &Document::followingChanged, commands_, &WindowActions::refreshChecks);
+    connect(&Following::of(document), &Following::switched, commands_, &WindowActions::refreshChecks);
     actions_->handle(
         QStringLiteral("file.follow"), workspace_, [&pages] { pages.toggleFollow(); },
-        [&document] { return document.canFollow(); });
+        [&document] { return Following::of(document).isPossible(); });
 }
 
 PartitionsView* MainWindow::overview() const
@@ -712,7 +735,7 @@ void MainWindow::toggleHelp()
 void MainWindow::writeReport(const ReportRequest& request)
 {
     Document& document = workspace_->document();
-    document.run<core::Done>(
+    Jobs::of(document).run<core::Done>(
         this, {QString::fromLatin1("report"), JobSlot::Exporting}, tr("Writing the report"),
         [source = reportSourceOf(document, request), request](const core::RunContext& context) {
             return ui::writeReport(source, request, context);
@@ -746,7 +769,7 @@ bool MainWindow::isLoaded() const
     if (lesson_ != nullptr) {
         return lesson_->isLoaded();
     }
-    if (workspace_ == nullptr && demo_ != nullptr && demo_->isRunning()) {
+    if (!work_->isLoaded() || (workspace_ == nullptr && demo_ != nullptr && demo_->isRunning())) {
         return false;
     }
     return workspace_ == nullptr || (workspace_->isLoaded() && layout_->isLoaded());

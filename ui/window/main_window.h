@@ -7,6 +7,7 @@
 #include "ui/document/actions.h"
 #include "ui/document/change_work.h"
 #include "ui/document/demo.h"
+#include "ui/jobs/job.h"
 #include "ui/lesson/lesson_request.h"
 #include "ui/window/menus.h"
 #include "ui/window/window_layout.h"
@@ -33,6 +34,7 @@ class StartPage;
 class StatusLine;
 class VerdictBar;
 class WindowActions;
+class WindowWork;
 
 class MainWindow : public QMainWindow {
     Q_OBJECT
@@ -45,7 +47,7 @@ public:
     void open(const QString& path);
     /// Opens it where the user left it.
     void reopen(const QString& path);
-    /// Several paths open as one overview.
+    /// Several paths open as one overview. A lesson or a saved case is opened as such.
     void openAll(const QStringList& paths);
     /// Shows the replica that is being opened beside another one.
     void compareWith(const QString& path);
@@ -100,6 +102,8 @@ protected:
     void dropEvent(QDropEvent* event) override;
 
 private:
+    /// Calls `opened` before the document has read anything.
+    void openDocument(const QStringList& paths, const std::function<void(Document&)>& opened);
     void buildToolBar();
     void fitBars();
     void connectBar();
@@ -127,6 +131,7 @@ private:
     QMenuBar* menuBar_;
     Menus* menus_;
     WindowActions* commands_ = nullptr;
+    WindowWork* work_ = nullptr;
     RepairActions* repairs_ = nullptr;
     WindowLayout* layout_ = nullptr;
     QToolBar* tools_ = nullptr;

@@ -2,9 +2,11 @@
 
 #include <QThreadPool>
 
+#include "ui/document/work_store.h"
 #include "ui/widgets/fonts.h"
 #include "ui/widgets/language.h"
 #include "ui/widgets/shell_style.h"
+#include "ui/widgets/time_zones.h"
 #include "ui/widgets/words.h"
 #include "ui/window/main_window.h"
 
@@ -30,13 +32,15 @@ bool Program::shutDown()
         delete window;
     }
     const bool haveJobsEnded = waitForJobs(kTimeToStop);
+    waitForStoredWork();
     QThreadPool::globalInstance()->waitForDone();
     return haveJobsEnded;
 }
 
 void Program::applyPreferences()
 {
-    setLocalZone(preferences_.zone() == ZoneChoice::Local);
+    const QString usualZone = preferences_.zone() == ZoneChoice::Local ? localZoneName() : QStringLiteral("UTC");
+    setShownZone(zoneNamed(preferences_.caseZone().isEmpty() ? usualZone : preferences_.caseZone()));
     setLanguage(language_.isEmpty() ? preferences_.language() : language_);
     const QHash<QString, Theme> forced{{QStringLiteral("dark"), Theme::Dark}, {QStringLiteral("light"), Theme::Light}};
     applyTheme(forced.value(theme_, preferences_.theme()));

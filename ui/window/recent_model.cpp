@@ -3,6 +3,7 @@
 #include <QLocale>
 
 #include "ui/document/start_words.h"
+#include "ui/jobs/job.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/tints.h"
 #include "ui/widgets/words.h"

@@ -210,7 +210,7 @@ bool StartPage::takeKey(const QKeyEvent& key)
     const QModelIndex current = list_->currentIndex();
     const QString path = current.data(RecentModel::kPathRole).toString();
     if (current.isValid() && key.key() == Qt::Key_Delete) {
-        recent_.remove(path);
+        emit forgetRequested(path);
     } else if (current.isValid() && key.text() == QLatin1String("p")) {
         recent_.setPinned(path, !current.data(RecentModel::kPinnedRole).toBool());
     } else {

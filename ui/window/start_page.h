@@ -47,6 +47,7 @@ public:
 
 signals:
     void openRequested(const QString& path);
+    void forgetRequested(const QString& path);
 
 private:
     class DropField;

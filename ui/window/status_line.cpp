@@ -4,8 +4,11 @@
 #include <QProgressBar>
 #include <QPushButton>
 
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 #include "ui/document/record_content.h"
+#include "ui/document/replica_check.h"
 #include "ui/document/scan_words.h"
 #include "ui/document/selected_unit.h"
 #include "ui/document/selection.h"
@@ -28,7 +31,7 @@ constexpr int kMostPlaceWidth = 420;
 /// Whether the files can change, or have changed. Empty while they are as they were opened.
 QString accessText(const Document& document)
 {
-    if (document.isWriting()) {
+    if (Jobs::of(document).isWriting()) {
         //: in the status bar: files are being changed
         return StatusLine::tr("Writing");
     }
@@ -86,11 +89,12 @@ void StatusLine::setDocument(Document* document, SelectionModel* selection)
     document_ = document;
     selection_ = selection;
     if (document != nullptr) {
-        for (const auto signal : {&Document::stageChanged, &Document::glanceReady, &Document::verdictChanged, &Document::filesChanged}) {
+        for (const auto signal : {&Document::stageChanged, &Document::glanceReady, &Document::filesChanged}) {
             connect(document, signal, this, &StatusLine::refresh);
         }
-        connect(document, &Document::jobStarted, this, &StatusLine::refresh);
-        connect(document, &Document::jobFinished, this, &StatusLine::refresh);
+        connect(&Checks::of(*document), &Checks::verdictChanged, this, &StatusLine::refresh);
+        connect(&Jobs::of(*document), &Jobs::started, this, &StatusLine::refresh);
+        connect(&Jobs::of(*document), &Jobs::finished, this, &StatusLine::refresh);
         connect(&document->starts(), &Starts::contextChanged, this, &StatusLine::refresh);
         connect(selection, &SelectionModel::changed, this, &StatusLine::refresh);
         connect(&SelectedUnit::of(*document, *selection), &SelectedUnit::changed, this, &StatusLine::refresh);
@@ -155,11 +159,11 @@ QString StatusLine::depthText() const
     if (!ScanWords::notSearched(*document_).isEmpty()) {
         return tr("Search stopped");
     }
-    const SharedAssessment checked = document_->assessment();
+    const SharedAssessment checked = Checks::of(*document_).assessment();
     const auto lacksFiles = [](const core::ReplicaAccount& each) {
         return each.account.count(core::OffsetState::NotSent) > 0;
     };
-    if (!document_->verdict().complete || (checked != nullptr && std::ranges::any_of(checked->accounts, lacksFiles))) {
+    if (!Checks::of(*document_).verdict().complete || (checked != nullptr && std::ranges::any_of(checked->accounts, lacksFiles))) {
         return tr("Not fully checked");
     }
     return tr("All records read");
@@ -199,7 +203,7 @@ void StatusLine::refresh()
     place_->setMaximumWidth(qMin(place_->sizeHint().width(), scaled(kMostPlaceWidth)));
     selected_->setText(selectionText());
     depth_->setText(depthText());
-    depth_->setToolTip(showsLogs() ? tr("The check took %1.").arg(formatDuration(document_->checkMs())) : QString());
+    depth_->setToolTip(showsLogs() ? tr("The check took %1.").arg(formatDuration(Checks::of(*document_).replicaCheck().tookMs())) : QString());
     access_->setText(document_ != nullptr && document_->hasGlance() ? accessText(*document_) : QString());
     access_->setVisible(!access_->text().isEmpty());
     refreshRelease();
@@ -208,7 +212,7 @@ void StatusLine::refresh()
 
 void StatusLine::stopJobs()
 {
-    const bool asksFirst = document_ != nullptr && document_->isWriting();
+    const bool asksFirst = document_ != nullptr && Jobs::of(*document_).isWriting();
     for (const ListedJob& listed : jobs_.rows()) {
         if (!listed.hasEnded() && !asksFirst) {
             listed.job->stop();

@@ -7,6 +7,7 @@
 
 #include "ui/document/change_work.h"
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 #include "ui/window/main_window.h"
 
 namespace ui {
@@ -45,7 +46,7 @@ void askToStopChange(Document& document, QWidget* window)
         .decline = MainWindow::tr("Keep running")};
     askBeforeStopping(window, question, [open = QPointer<Document>(&document)] {
         if (open != nullptr) {
-            open->stop(JobSlot::Writing);
+            Jobs::of(*open).stop(JobSlot::Writing);
         }
     });
 }
@@ -74,10 +75,10 @@ StopQuestion questionOfRunningExport()
 
 void stopOrAsk(Document& document, QWidget* window)
 {
-    if (document.hasUnstopped(JobSlot::Writing)) {
+    if (Jobs::of(document).hasUnstopped(JobSlot::Writing)) {
         askToStopChange(document, window);
     } else {
-        document.stopAll();
+        Jobs::of(document).stopAll();
     }
 }
 
@@ -91,11 +92,11 @@ bool mayCloseOrAsk(Document& document, QWidget* window, const std::function<void
         QObject::connect(timer, &QTimer::timeout, window, close);
         timer->start(0);
     };
-    if (document.hasUnstopped(JobSlot::Writing)) {
+    if (Jobs::of(document).hasUnstopped(JobSlot::Writing)) {
         askToStopChange(document, window);
-    } else if (document.isWriting()) {
+    } else if (Jobs::of(document).isWriting()) {
         askBeforeStopping(window, questionOfStoppingChange(), closeSoon);
-    } else if (document.hasUnstopped(JobSlot::Exporting)) {
+    } else if (Jobs::of(document).hasUnstopped(JobSlot::Exporting)) {
         askBeforeStopping(window, questionOfRunningExport(), closeSoon);
     } else {
         return true;

@@ -5,6 +5,7 @@
 #include "ui/bytes/bytes_panel.h"
 #include "ui/bytes/fields_panel.h"
 #include "ui/details/details_panel.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
 #include "ui/document/view.h"
 #include "ui/groups/groups_view.h"
@@ -34,8 +35,8 @@ View* make(const ViewContext& context, QWidget* parent)
 
 bool hasHangingTransaction(const Document& document)
 {
-    const auto whole = document.isLogDir() && !document.canGoUp() ? document.assessment() : nullptr;
-    return std::ranges::any_of(whole != nullptr ? whole->findings : document.findings(), [](const core::Finding& finding) {
+    const auto whole = document.isLogDir() && !document.canGoUp() ? Checks::of(document).assessment() : nullptr;
+    return std::ranges::any_of(whole != nullptr ? whole->findings : Checks::of(document).findings(), [](const core::Finding& finding) {
         return finding.severity < core::Severity::Info && finding.has(core::Trait::OpenTransaction);
     });
 }

@@ -8,6 +8,7 @@
 #include "ui/window/whereabouts.h"
 
 #include "core/diagnosis/answer/brief.h"
+#include "ui/document/checks.h"
 #include "ui/document/names.h"
 #include "ui/document/recent.h"
 #include "ui/records/log_view.h"
@@ -130,10 +131,10 @@ void keepRecentInStep(Recent& recent, Document& document)
         }
     };
     QObject::connect(&document, &Document::stageChanged, &recent, noteChange);
-    QObject::connect(&document, &Document::assessed, &recent, [&recent, &document] {
+    QObject::connect(&Checks::of(document), &Checks::assessed, &recent, [&recent, &document] {
         if (document.isAsGiven() && document.paths().size() == 1 &&
-            !core::isAllClearOfCopy(document.assessment().get())) {
-            recent.judged(document.path(), document.verdict().problem);
+            !core::isAllClearOfCopy(Checks::of(document).assessment().get())) {
+            recent.judged(document.path(), Checks::of(document).verdict().problem);
         }
     });
 }

@@ -15,6 +15,9 @@
 #include "core/base/version.h"
 #include "ui/document/change_work.h"
 #include "ui/document/demo.h"
+#include "ui/document/following.h"
+#include "ui/document/jobs.h"
+#include "ui/document/kept_work.h"
 #include "ui/document/names.h"
 #include "ui/document/preferences.h"
 #include "ui/document/recent.h"
@@ -133,7 +136,7 @@ void WindowActions::connectAnalyseActions()
     onOpen(
         u"analyse.stop"_s, [this](Workspace& open) { stopOrAsk(open.document(), &window_); },
         [](Workspace& open) {
-            return !open.document().jobs().empty() || open.document().jobList().runningCount() > 0;
+            return !Jobs::of(open.document()).titled().empty() || Jobs::of(open.document()).list().runningCount() > 0;
         });
     onOpen(
         u"analyse.askAgain"_s,
@@ -188,13 +191,13 @@ void WindowActions::connectFileActions()
     const auto isPinned = [this] { return workspace() != nullptr && recent_.isPinned(workspace()->document().path()); };
     onOpen(u"file.pin"_s, [=, this](Workspace& open) { recent_.setPinned(open.document().path(), !isPinned()); });
     checks_.emplace_back(u"file.pin"_s, isPinned);
-    checks_.emplace_back(u"file.follow"_s, [this] { return workspace() && workspace()->document().isFollowing(); });
+    checks_.emplace_back(u"file.follow"_s, [this] { return workspace() && Following::of(workspace()->document()).isOn(); });
     onOpen(u"file.showInFolder"_s, [](Workspace& open) {
         const auto findFolder = [path = open.document().path()](const core::RunContext&) {
             const QFileInfo place(path);
             return place.isDir() ? place.filePath() : place.path();
         };
-        open.document().run<QString>(&open, u"folder"_s, {}, findFolder, [](const core::Result<QString>& folder) {
+        Jobs::of(open.document()).run<QString>(&open, u"folder"_s, {}, findFolder, [](const core::Result<QString>& folder) {
             if (folder) {
                 QDesktopServices::openUrl(QUrl::fromLocalFile(folder.value()));
             }
@@ -224,20 +227,12 @@ void WindowActions::report(bool startsAtPins)
                         partitions == nullptr ? std::vector<std::string>() : partitions->chosenDirs(), &window_);
     ReportRequest request = dialog.request();
     request.backupRoot = backupRootOf(preferences_);
-    if (reportedPath_ == workspace()->document().path()) {
-        request.ticket = ticket_;
-        request.note = note_;
-    }
     dialog.setRequest(request);
     dialog.connectTo(workspace()->context());
     if (startsAtPins) {
         dialog.pins().focusFirst();
     }
-    reportedPath_ = workspace()->document().path();
-    const bool accepted = dialog.exec() == QDialog::Accepted;
-    ticket_ = dialog.request().ticket;
-    note_ = dialog.request().note;
-    if (accepted) {
+    if (dialog.exec() == QDialog::Accepted) {
         window_.writeReport(dialog.request());
     }
 }
@@ -246,6 +241,7 @@ void WindowActions::fillRecentMenu()
 {
     QMenu* menu = menus_.submenu(QString::fromLatin1("file.recent"));
     menu->clear();
+    qDeleteAll(menu->findChildren<QMenu*>(Qt::FindDirectChildrenOnly));
     const QList<RecentEntry> entries = recent_.entries();
     for (const RecentEntry& entry : entries) {
         QString shown = shownName(entry.path);
@@ -295,8 +291,17 @@ void WindowActions::connectViewActions()
     }
     on(u"view.textLarger"_s, [this] { preferences_.setTextPercent(preferences_.textPercent() + kTextStep); });
     on(u"view.textSmaller"_s, [this] { preferences_.setTextPercent(preferences_.textPercent() - kTextStep); });
-    onChoice(u"view.timeZone.utc"_s, &Preferences::zone, &Preferences::setZone, ZoneChoice::Utc);
-    onChoice(u"view.timeZone.local"_s, &Preferences::zone, &Preferences::setZone, ZoneChoice::Local);
+    for (const auto& [name, zone] : {std::pair{u"utc"_s, ZoneChoice::Utc}, {u"local"_s, ZoneChoice::Local}}) {
+        const QString id = u"view.timeZone."_s + name;
+        on(id, [this, zone] {
+            if (workspace() != nullptr && !preferences_.caseZone().isEmpty()) {
+                KeptWork::of(workspace()->document()).edit([](CaseWork& work) { work.zone.clear(); });
+            }
+            preferences_.setZone(zone);
+        });
+        checks_.emplace_back(id, [this, zone] { return preferences_.caseZone().isEmpty() && preferences_.zone() == zone; });
+    }
+    checks_.emplace_back(u"view.timeZone.other"_s, [this] { return !preferences_.caseZone().isEmpty(); });
     onChoice(u"view.theme.system"_s, &Preferences::theme, &Preferences::setTheme, Theme::System);
     onChoice(u"view.theme.light"_s, &Preferences::theme, &Preferences::setTheme, Theme::Light);
     onChoice(u"view.theme.dark"_s, &Preferences::theme, &Preferences::setTheme, Theme::Dark);

@@ -43,10 +43,6 @@ private:
     Preferences& preferences_;
     Recent& recent_;
     std::vector<std::pair<QString, std::function<bool()>>> checks_; // by action
-    // Of the last report, for the next one on the same path.
-    QString reportedPath_;
-    QString ticket_;
-    QString note_;
 };
 
 } // namespace ui

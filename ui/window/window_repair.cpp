@@ -12,8 +12,10 @@
 #include "core/base/typed_value.h"
 #include "core/case/known_copies.h"
 #include "core/remedy/repair/planner/offered_repairs.h"
+#include "ui/document/checks.h"
 #include "ui/document/extract.h"
 #include "ui/document/failing_disk.h"
+#include "ui/document/jobs.h"
 #include "ui/document/names.h"
 #include "ui/document/selection.h"
 #include "ui/indexes/index_health_panel.h"
@@ -70,7 +72,7 @@ RepairActions::RepairActions(MainWindow& window, Preferences& preferences)
     });
     const auto planRebuild = [this] {
         // The files that findings speak of; without any, all: another index may rightly differ from a rebuilt one.
-        core::RebuildRequest request = rebuildOfFaulty(document().findings());
+        core::RebuildRequest request = rebuildOfFaulty(Checks::of(document()).findings());
         request.settings = document().settings();
         workspace()->pages().planRebuild(request);
     };
@@ -86,7 +88,7 @@ RepairActions::RepairActions(MainWindow& window, Preferences& preferences)
     for (const auto& [action, verb] : {std::pair{"repair.other.split", core::RepairVerb::Split},
                                        std::pair{"repair.other.epochs", core::RepairVerb::LeaderEpochs},
                                        std::pair{"repair.other.checkpoints", core::RepairVerb::Checkpoint}}) {
-        const auto ids = [this, verb] { return core::idsWith(document().findings(), verb); };
+        const auto ids = [this, verb] { return core::idsWith(Checks::of(document()).findings(), verb); };
         const auto planIds = [plan, ids] { plan({.verb = Verb::Findings, .ids = ids()}); };
         on(action, planIds, [onDisk, ids] { return onDisk() && !ids().empty(); });
     }
@@ -99,7 +101,7 @@ RepairActions::RepairActions(MainWindow& window, Preferences& preferences)
     const auto hasPlace = [this] { return !pathsOnDisk(document()).empty(); };
     on("repair.history", std::bind_front(&RepairActions::showHistory, this), hasPlace);
     on("repair.undo", std::bind_front(&RepairActions::undoLastChange, this),
-       [this, hasPlace] { return hasPlace() && !document().isWriting() && !isOnFailingDisk(document()); });
+       [this, hasPlace] { return hasPlace() && !Jobs::of(document()).isWriting() && !isOnFailingDisk(document()); });
 }
 
 void RepairActions::showHistory()
@@ -112,7 +114,7 @@ void RepairActions::showHistory()
 void RepairActions::undoLastChange()
 {
     using Last = std::optional<core::ChangeRecord>;
-    document().run<Last>(
+    Jobs::of(document()).run<Last>(
         workspace(), QStringLiteral("last change"), QString(),
         [paths = pathsOnDisk(document()),
          root = backupRootOf(preferences_)](const core::RunContext& context) -> core::Result<Last> {
@@ -138,7 +140,7 @@ void RepairActions::lookForInterrupted()
     }
     offerUndoOfPlan();
     using Found = std::optional<InterruptedChange>;
-    document().run<Found>(
+    Jobs::of(document()).run<Found>(
         workspace(), QStringLiteral("interrupted"), QString(),
         [paths, root = backupRootOf(preferences_)](const core::RunContext& context) {
             return findInterrupted(paths, root, context);
@@ -238,7 +240,7 @@ void RepairActions::askToExtract()
         paths.removeAll(archive);
         paths.prepend(to);
 
-        document().run<core::Done>(workspace(), {QStringLiteral("extract"), JobSlot::Exporting},
+        Jobs::of(document()).run<core::Done>(workspace(), {QStringLiteral("extract"), JobSlot::Exporting},
                                    MainWindow::tr("Extracting"),
                                    std::bind_front(extractArchive, document().glance().opened, encodedName(to)),
                                    [this, to, paths](const core::Status& done) {

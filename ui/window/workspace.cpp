@@ -11,6 +11,9 @@
 #include "ui/bytes/byte_rows_page.h"
 #include "ui/bytes/fields_panel.h"
 #include "ui/document/change_work.h"
+#include "ui/document/checks.h"
+#include "ui/document/following.h"
+#include "ui/document/jobs.h"
 #include "ui/document/names.h"
 #include "ui/document/shown_affected.h"
 #include "ui/document/shown_topic.h"
@@ -44,7 +47,7 @@ QString openingPageOf(Document& document)
         return QStringLiteral("health");
     }
     constexpr std::uint64_t kQuicklyCheckedBytes = std::uint64_t{64} << 20;
-    const core::Verdict& verdict = document.verdict();
+    const core::Verdict& verdict = Checks::of(document).verdict();
     const bool isAllClear = document.stage() == Document::Stage::Ready && verdict.complete;
     const bool isLarge = document.partition()->logBytes() > kQuicklyCheckedBytes;
     return !verdict.problem.severity && (isAllClear || isLarge) ? QStringLiteral("log") : QStringLiteral("health");
@@ -59,7 +62,7 @@ Workspace::Workspace(std::unique_ptr<Document> document, ActionRegistry& actions
     , selection_(std::make_unique<SelectionModel>())
     , pages_(std::make_unique<Pages>())
     , navigator_(std::make_unique<Navigator>(*document_, *selection_))
-    , context_(std::make_unique<ViewContext>(ViewContext{*document_, *selection_, actions, preferences, *pages_}))
+    , context_(std::make_unique<ViewContext>(ViewContext{*document_, Jobs::of(*document_), Checks::of(*document_), Following::of(*document_), *selection_, actions, preferences, *pages_}))
     , tabs_(new QTabBar(this))
     , stack_(new QStackedWidget(this))
     , state_(new StatePage(this))
@@ -127,14 +130,14 @@ Workspace::Workspace(std::unique_ptr<Document> document, ActionRegistry& actions
         sinceGlance_.start();
         showOpeningPage();
     });
-    connect(document_.get(), &Document::findingsChanged, this, &Workspace::selectFirst);
+    connect(&context_->checks, &Checks::findingsChanged, this, &Workspace::selectFirst);
     connect(document_.get(), &Document::stageChanged, this, &Workspace::refreshState);
-    connect(&*document_, &Document::verdictChanged, this, &Workspace::refreshTabs);
-    connect(document_.get(), &Document::verdictChanged, this, &Workspace::openForWantedPage);
-    connect(document_.get(), &Document::verdictChanged, this, &Workspace::showOpeningPage);
-    connect(document_.get(), &Document::assessed, this, &Workspace::showOpeningPage);
-    connect(document_.get(), &Document::assessed, this, [this] {
-        const bool showsProblem = page_ == u"health" && document_->verdict().problem.severity;
+    connect(&*&Checks::of(*document_), &Checks::verdictChanged, this, &Workspace::refreshTabs);
+    connect(&context_->checks, &Checks::verdictChanged, this, &Workspace::openForWantedPage);
+    connect(&context_->checks, &Checks::verdictChanged, this, &Workspace::showOpeningPage);
+    connect(&context_->checks, &Checks::assessed, this, &Workspace::showOpeningPage);
+    connect(&context_->checks, &Checks::assessed, this, [this] {
+        const bool showsProblem = page_ == u"health" && context_->checks.verdict().problem.severity;
         if (showsProblem && document_->hasWritten() && selection_->current().finding.isEmpty()) {
             navigator_->goToStart(); // a problem is left or has come back, and the timeline labels only a selected one
         }
@@ -163,7 +166,7 @@ Workspace::Workspace(std::unique_ptr<Document> document, ActionRegistry& actions
             action->trigger();
         };
         actions.handle(id, this, passOn, [this] {
-            return document_->partition() != nullptr && document_->verdict().problem.severity &&
+            return document_->partition() != nullptr && context_->checks.verdict().problem.severity &&
                    !views_.contains(QStringLiteral("health"));
         });
     }
@@ -264,7 +267,7 @@ void Workspace::rebuildTabs()
 /// The replicas that were asked of a case are those of its worst partition.
 void Workspace::openForWantedPage()
 {
-    const auto result = document_->assessment();
+    const auto result = context_->checks.assessment();
     if (wanted_ != u"replicas" || !document_->isLogDir() || document_->stage() != Document::Stage::Ready ||
         result == nullptr || document_->caseMap().replicas.empty()) {
         return;
@@ -295,7 +298,7 @@ void Workspace::showOpeningPage()
             focusPage();
         }
     }
-    choosesPage_ = !document_->isAssessed();
+    choosesPage_ = !context_->checks.isAssessed();
 }
 
 void Workspace::showTab(int tab)
@@ -508,7 +511,7 @@ bool Workspace::isLoaded() const
         return true;
     }
     const View* view = views_.value(page_);
-    return document_->isAssessed() && !document_->starts().isPredicting() && (view == nullptr || view->isLoaded()) &&
+    return context_->checks.isAssessed() && !document_->starts().isPredicting() && (view == nullptr || view->isLoaded()) &&
            (!isTimelineShown() || timeline_->isLoaded()) && paneArea_->counts().isLoaded();
 }
 

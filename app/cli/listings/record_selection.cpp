@@ -76,7 +76,7 @@ std::optional<std::int64_t> readTimeBound(Session& session, const char* option, 
     // A time of day, or a range, is something that only a filter takes.
     const std::string respelled = core::plainTime(*text).value_or(*text);
     const core::TypedTime typed = core::parseTypedTime(respelled);
-    if (!typed.time && core::parseShownTime(respelled, core::ShownZone::Utc)) {
+    if (!typed.time && core::parseShownTime(respelled, core::ShownZone())) {
         refuseTimeWithoutDate(session, option, std::string(core::trimTyped(respelled)));
         return std::nullopt;
     }
@@ -91,7 +91,7 @@ std::optional<std::int64_t> readTimeBound(Session& session, const char* option, 
 /// The last millisecond of the day, minute or second that --until names, given its first.
 std::int64_t endOfUnit(const std::string& typed, std::int64_t first)
 {
-    const auto unit = core::parseShownTime(core::plainTime(typed).value_or(""), core::ShownZone::Utc);
+    const auto unit = core::parseShownTime(core::plainTime(typed).value_or(""), core::ShownZone());
     return unit ? first + unit->to - unit->from : first;
 }
 

@@ -57,7 +57,7 @@ bool fitsPlaceholder(std::string_view placeholder, std::string_view text)
                isOnlyDigits(text.substr(text.find_last_of("-.") + 1));
     }
     if (placeholder == "<clock>" || placeholder == "<date>") {
-        const std::optional<core::TimeCondition> time = core::parseShownTime(text, core::ShownZone::Utc);
+        const std::optional<core::TimeCondition> time = core::parseShownTime(text, core::ShownZone());
         return time && (placeholder == "<clock>" ? time->everyDay : text.find(':') == std::string_view::npos);
     }
     if (placeholder == "<format>") {

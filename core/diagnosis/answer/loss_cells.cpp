@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "core/base/shown_zone.h"
+
 namespace core {
 
 namespace {
@@ -74,7 +76,7 @@ Text titleOfColumn(LossColumn column)
     case LossColumn::AtRisk:
         return sentence(TR("At risk"));
     case LossColumn::Written:
-        return sentence(TR("Written (UTC)"));
+        return sentence(TR("Written (%1)"), {arg::timePart(TimePart::ZoneName)});
     case LossColumn::UnreadBy:
         return sentence(TR("Not yet read by"));
     case LossColumn::Outcome:
@@ -108,7 +110,7 @@ Text lossCell(const LossRow& row, LossColumn column)
 Text timeSpanCell(const std::optional<DateAndMinute>& from, const std::optional<DateAndMinute>& to)
 {
     if (from && to) {
-        return sentence(from->date == to->date ? "%1 %2 – %4" : "%1 %2 – %3 %4",
+        return sentence(from->isOnDayOf(*to) ? "%1 %2 – %4" : "%1 %2 – %3 %4",
                         {from->date, from->minute, to->date, to->minute});
     }
     if (from) {

@@ -23,7 +23,7 @@ struct SearchedLogs {
 
 struct TypedSearch {
     std::string_view text;
-    ShownZone zone = ShownZone::Utc;
+    ShownZone zone = {};
     bool refusesAbsentText = true; // also if there is no filter to suggest in its place
 };
 

@@ -87,7 +87,7 @@ std::optional<LineOutcome> outcomeOfPurgedOffset(const LoggedLine& line, const C
     const Text skipped = sentence(TR("The consumer asked for offset %1 of %2, which now starts at offset %3. It reset "
                                      "its position, and skipped the deleted records."),
                                   {*place.offset, arg::path(place.dir), *start});
-    const Text cause = sentence(TR("%1: %2"), {arg::name(purge->timeText()), purge->text});
+    const Text cause = sentence(TR("%1: %2"), {purge->shownTime(), purge->text});
     return LineOutcome{.state = LineOutcome::State::OverWithLoss, .reasons = {skipped, cause}};
 }
 

@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <set>
 
+#include "core/base/shown_zone.h"
 #include "core/case/case_evidence.h"
 #include "core/case/retention_history.h"
 #include "core/diagnosis/replicas/replica_phrases.h"
@@ -335,10 +336,10 @@ std::set<std::size_t> candidatesWithLine(const std::vector<DeletionKind>& kinds)
 
 } // namespace
 
-std::string RecentDeletion::timeText() const
+TextArg RecentDeletion::shownTime() const
 {
     const std::string exact = englishTime(time.value);
-    return exact.substr(0, exact.find('.')) + (isServerLogTime ? "" : " UTC");
+    return isServerLogTime ? arg::name(exact.substr(0, exact.find('.'))) : arg::timePart(TimePart::Second, time.value);
 }
 
 std::string_view deletionKindName(RecentDeletion::Kind kind)

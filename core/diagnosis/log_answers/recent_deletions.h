@@ -29,7 +29,7 @@ struct RecentDeletion {
     Text text = {};                       // whole sentences, without `time`
 
     /// "2026-12-31 05:33:30 UTC". The time of a server log has no zone.
-    std::string timeText() const;
+    TextArg shownTime() const;
 };
 
 /// The word for a kind in JSON, and back.

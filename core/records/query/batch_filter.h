@@ -161,8 +161,8 @@ struct ParsedBatchFilter {
 
 std::vector<std::string_view> filterFieldNames();
 /// For filters that the programs write. Knows only the fields of the language, and paths that begin with key or value.
-ParsedBatchFilter parseBatchFilter(std::string_view text, ShownZone zone = ShownZone::Utc);
+ParsedBatchFilter parseBatchFilter(std::string_view text, const ShownZone& zone = {});
 /// For typed filters. Also takes any other name, in a comparison or as `name: content`, for a field of the value, key or headers.
-ParsedBatchFilter parseRecordFilter(std::string_view text, ShownZone zone = ShownZone::Utc);
+ParsedBatchFilter parseRecordFilter(std::string_view text, const ShownZone& zone = {});
 
 } // namespace core

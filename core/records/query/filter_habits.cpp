@@ -246,7 +246,7 @@ bool isInFilterQuotes(std::string_view text, std::size_t pos)
 /// As in 11:12-05:00.
 bool beginsWithZonedTime(std::string_view text, std::size_t lengthOfClock)
 {
-    const std::optional<TimeInText> time = readTimeAtStart(text, ShownZone::Utc);
+    const std::optional<TimeInText> time = readTimeAtStart(text, ShownZone());
     return time && time->length > lengthOfClock;
 }
 
@@ -372,7 +372,7 @@ std::string withoutFilterHabits(std::string_view typed, HabitCertainty upTo)
 
 std::optional<std::string> plainTime(std::string_view typed)
 {
-    const bool isUnderstood = typed.empty() || parseShownTime(typed, ShownZone::Utc) || parseTypedNumber(typed);
+    const bool isUnderstood = typed.empty() || parseShownTime(typed, ShownZone()) || parseTypedNumber(typed);
     return withoutOtherTimeUnits(isUnderstood ? std::string(typed) : withoutTimeHabits(typed));
 }
 

@@ -635,12 +635,12 @@ std::vector<std::string_view> filterFieldNames()
     return BatchFilterParser::fieldNames();
 }
 
-ParsedBatchFilter parseBatchFilter(std::string_view text, ShownZone zone)
+ParsedBatchFilter parseBatchFilter(std::string_view text, const ShownZone& zone)
 {
     return BatchFilterParser(text, {.zone = zone}).parse();
 }
 
-ParsedBatchFilter parseRecordFilter(std::string_view text, ShownZone zone)
+ParsedBatchFilter parseRecordFilter(std::string_view text, const ShownZone& zone)
 {
     // && and || end a word only if the filter is not valid otherwise, because `key = a&&b` asks for that very key.
     if (ParsedBatchFilter parsed = BatchFilterParser(text, {.isTyped = true, .zone = zone}).parse(); !parsed.fault) {

@@ -18,7 +18,7 @@ public:
         bool isTyped = false;  // by a person, who can have meant something else
         bool anyNames = false; // a name that the language does not have is a field of the records
         WordEnds wordEnds = WordEnds::Usual;
-        ShownZone zone = ShownZone::Utc;
+        ShownZone zone = {};
     };
 
     BatchFilterParser(std::string_view text, Syntax syntax);

@@ -125,7 +125,7 @@ bool hasLuceneRange(std::string_view text)
 }
 
 /// With `mayTranslate`, also an expression in the syntax of other tools, as far as that has only one meaning.
-ParsedBatchFilter readExpression(std::string_view typed, ShownZone zone, bool mayTranslate)
+ParsedBatchFilter readExpression(std::string_view typed, const ShownZone& zone, bool mayTranslate)
 {
     ParsedBatchFilter parsed = parseRecordFilter(typed, zone);
     if ((parsed.fault && mayTranslate) || hasLuceneRange(typed)) {
@@ -138,7 +138,7 @@ ParsedBatchFilter readExpression(std::string_view typed, ShownZone zone, bool ma
 }
 
 /// A prefix takes all that follows it, unless that has other conditions or quotes, as in `key:A-1 and offset > 5`.
-ParsedBatchFilter readPrefixed(std::string_view typed, const FindQuery& query, ShownZone zone)
+ParsedBatchFilter readPrefixed(std::string_view typed, const FindQuery& query, const ShownZone& zone)
 {
     using Mode = FindQuery::Mode;
     if (query.mode == Mode::Filter) {
@@ -165,7 +165,7 @@ ParsedBatchFilter readPrefixed(std::string_view typed, const FindQuery& query, S
     return parsed;
 }
 
-ParsedBatchFilter readSearch(std::string_view typed, ShownZone zone)
+ParsedBatchFilter readSearch(std::string_view typed, const ShownZone& zone)
 {
     if (const std::optional<FindQuery> query = parseFindQuery(typed)) {
         return readPrefixed(typed, *query, zone);
@@ -209,7 +209,7 @@ bool quoteLoneWord(std::string& text, std::size_t at)
 }
 
 /// `candidate` as a search that is valid, and has no doubtful value that `typed` does not have. Empty if it is none.
-std::string checkedSuggestion(std::string candidate, std::string_view typed, ShownZone zone)
+std::string checkedSuggestion(std::string candidate, std::string_view typed, const ShownZone& zone)
 {
     if (candidate.starts_with("re:")) {
         return candidate == typed || readSearch(candidate, zone).fault ? std::string() : candidate;
@@ -253,7 +253,7 @@ std::string translationOfSearch(std::string_view search, HabitCertainty upTo)
 }
 
 /// Empty if no translation is valid.
-std::string suggestionFor(std::string_view search, ShownZone zone)
+std::string suggestionFor(std::string_view search, const ShownZone& zone)
 {
     return checkedSuggestion(translationOfSearch(search, HabitCertainty::Likely), withoutFilterPrefix(search), zone);
 }
@@ -269,7 +269,7 @@ Text withFilterToType(const Text& fault, const std::string& meant, std::string_v
     return fault;
 }
 
-ParsedBatchFilter withAdvice(ParsedBatchFilter parsed, std::string_view search, ShownZone zone)
+ParsedBatchFilter withAdvice(ParsedBatchFilter parsed, std::string_view search, const ShownZone& zone)
 {
     if (parsed.fault) {
         parsed.meant = suggestionFor(search, zone);
@@ -305,7 +305,7 @@ std::optional<FindQuery> parseFindQuery(std::string_view typed)
     return std::nullopt;
 }
 
-ParsedBatchFilter compileQuery(const FindQuery& query, ShownZone zone)
+ParsedBatchFilter compileQuery(const FindQuery& query, const ShownZone& zone)
 {
     const std::optional<std::string> expression = expressionOfQuery(query);
     if (!expression) {
@@ -314,7 +314,7 @@ ParsedBatchFilter compileQuery(const FindQuery& query, ShownZone zone)
     return query.mode == FindQuery::Mode::Filter ? parseRecordFilter(*expression, zone) : parseBatchFilter(*expression);
 }
 
-ParsedBatchFilter parseSearch(std::string_view typed, ShownZone zone)
+ParsedBatchFilter parseSearch(std::string_view typed, const ShownZone& zone)
 {
     // Dates, and times with a T, are common in values, and so remain text.
     static const re2::RE2 kLetterBeforeClock(R"(\d[Tt]\d)");
@@ -328,7 +328,7 @@ ParsedBatchFilter parseSearch(std::string_view typed, ShownZone zone)
     return withAdvice(readSearch(typed, zone), typed, zone);
 }
 
-std::optional<ParsedBatchFilter> parseAsTranslated(std::string_view search, ShownZone zone)
+std::optional<ParsedBatchFilter> parseAsTranslated(std::string_view search, const ShownZone& zone)
 {
     const std::string translation = translationOfSearch(search, HabitCertainty::UnlessLiteral);
     ParsedBatchFilter parsed = parseRecordFilter(translation, zone);
@@ -336,7 +336,7 @@ std::optional<ParsedBatchFilter> parseAsTranslated(std::string_view search, Show
     return isOtherFilter ? std::optional(std::move(parsed)) : std::nullopt;
 }
 
-ParsedBatchFilter refusalOf(const FilterGuess& guess, std::string_view search, ShownZone zone)
+ParsedBatchFilter refusalOf(const FilterGuess& guess, std::string_view search, const ShownZone& zone)
 {
     if (guess.kind == FilterGuess::Kind::OneSense) {
         return {.fault = guess.fault, .meant = guess.meant};
@@ -357,7 +357,7 @@ bool makesGuess(const ParsedBatchFilter& parsed, const FilterGuess& guess)
     return std::ranges::any_of(parsed.guesses, [&](const FilterGuess& each) { return english(each.fault) == fault; });
 }
 
-ParsedBatchFilter parseSearchOfLog(std::string_view typed, ShownZone zone)
+ParsedBatchFilter parseSearchOfLog(std::string_view typed, const ShownZone& zone)
 {
     const std::optional<FindQuery> query = parseFindQuery(typed);
     const auto bytes = query && query->mode == FindQuery::Mode::Hex ? parseHexBytes(query->text) : std::nullopt;
@@ -375,7 +375,7 @@ ParsedBatchFilter parseSearchOfLog(std::string_view typed, ShownZone zone)
 
 ParsedBatchFilter parseFilterOption(std::string_view typed)
 {
-    const ShownZone zone = ShownZone::Utc;
+    const ShownZone zone = {};
     return withAdvice(typed.starts_with('"') ? readExpression(typed, zone, true) : readSearch(typed, zone), typed,
                       zone);
 }

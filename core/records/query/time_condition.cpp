@@ -9,7 +9,6 @@
 #include <re2/re2.h>
 
 #include "core/base/typed_value.h"
-#include "core/io/local_time.h"
 
 namespace core {
 
@@ -97,7 +96,7 @@ std::optional<TypedMoment> takeMoment(re2::StringPiece& rest)
 }
 
 /// Nothing for a range that makes no sense, such as one from a time of day to a date.
-std::optional<TimeCondition> conditionBetween(const TypedMoment& first, const TypedMoment& last, ShownZone zone)
+std::optional<TimeCondition> conditionBetween(const TypedMoment& first, const TypedMoment& last, const ShownZone& zone)
 {
     const std::int64_t zoneChange =
         first.zoneOffsetMs && last.zoneOffsetMs ? *last.zoneOffsetMs - *first.zoneOffsetMs : 0;
@@ -109,8 +108,9 @@ std::optional<TimeCondition> conditionBetween(const TypedMoment& first, const Ty
     TimeCondition condition{.from = firstMidnight + first.clock,
                             .to = last.midnight.value_or(firstMidnight) + last.clock + last.lasts - 1 - zoneChange,
                             .everyDay = !first.midnight,
-                            .zoneOffsetMs = first.zoneOffsetMs ? first.zoneOffsetMs : last.zoneOffsetMs};
-    if (!condition.zoneOffsetMs && zone == ShownZone::Utc) {
+                            .zoneOffsetMs = first.zoneOffsetMs ? first.zoneOffsetMs : last.zoneOffsetMs,
+                            .zone = zone};
+    if (!condition.zoneOffsetMs && zone.isUtc()) {
         condition.zoneOffsetMs = 0;
     }
 
@@ -126,24 +126,9 @@ std::int64_t msSinceMidnight(std::int64_t clock)
     return (clock % kMsInDay + kMsInDay) % kMsInDay;
 }
 
-std::int64_t zoneOffsetAt(const TimeCondition& condition, TimestampMs time)
-{
-    return condition.zoneOffsetMs ? *condition.zoneOffsetMs : localZoneOffsetMs(time);
-}
-
 bool isInCalendar(TimestampMs time)
 {
     return time.value >= 0 && time.value < kEndOfCalendar;
-}
-
-TextArg nameOfZone(std::optional<std::int64_t> offsetMs)
-{
-    if (!offsetMs) {
-        return arg::text(sentence(TR("local time")));
-    }
-    const std::int64_t minutes = std::abs(*offsetMs) / kMsInMinute;
-    const char sign = *offsetMs < 0 ? '-' : '+';
-    return arg::words(minutes == 0 ? "UTC" : fmt::format("UTC{}{:02}:{:02}", sign, minutes / 60, minutes % 60));
 }
 
 TextArg readingOfClock(std::int64_t clock, bool withDate, bool withMs)
@@ -177,7 +162,7 @@ bool TimeCondition::holdsAt(TimestampMs time) const
     if (!isInCalendar(time)) {
         return time.value > 0 && to == kOpenEnd;
     }
-    const std::int64_t clock = time.value + zoneOffsetAt(*this, time);
+    const std::int64_t clock = time.value + zoneOffsetAt(time);
     const std::int64_t compared = everyDay ? msSinceMidnight(clock) : clock;
     const bool crossesMidnight = everyDay && from > to;
     return crossesMidnight ? compared >= from || compared <= to : compared >= from && compared <= to;
@@ -187,14 +172,14 @@ TimestampMs TimeCondition::startOnDayOf(TimestampMs time) const
 {
     std::int64_t clock = std::max<std::int64_t>(from, 0);
     if (everyDay && isInCalendar(time)) {
-        const std::int64_t onThatDay = time.value + zoneOffsetAt(*this, time);
+        const std::int64_t onThatDay = time.value + zoneOffsetAt(time);
         clock += onThatDay - msSinceMidnight(onThatDay);
     }
 
     // The offset depends on the time that is sought. Of an hour that repeats, the offset of the day before gives the
     // first pass. If that offset has ended by then, the new one counts.
-    const TimestampMs byEarlierOffset{clock - zoneOffsetAt(*this, TimestampMs{clock - kMsInDay})};
-    return TimestampMs{clock - zoneOffsetAt(*this, byEarlierOffset)};
+    const TimestampMs byEarlierOffset{clock - zoneOffsetAt(TimestampMs{clock - kMsInDay})};
+    return TimestampMs{clock - zoneOffsetAt(byEarlierOffset)};
 }
 
 TimeCondition TimeCondition::onSide(std::string_view sign) const
@@ -216,20 +201,20 @@ Text TimeCondition::words() const
     const bool startsOnSecond = from == kOpenStart || from % kMsInSecond == 0;
     const bool endsOnSecond = to == kOpenEnd || (to + 1) % kMsInSecond == 0;
     const bool withMs = !startsOnSecond || !endsOnSecond;
-    const TextArg zone = nameOfZone(zoneOffsetMs);
+    const TextArg clocks = arg::words(zoneOffsetMs ? utcOffsetText(*zoneOffsetMs) : zone.name);
 
     if (from == kOpenStart) {
-        return sentence(TR("up to %1 %2"), {readingOfClock(to, !everyDay, withMs), zone});
+        return sentence(TR("up to %1 %2"), {readingOfClock(to, !everyDay, withMs), clocks});
     }
     const TextArg start = readingOfClock(from, !everyDay, withMs);
     if (to == kOpenEnd) {
-        return sentence(TR("from %1 %2 onwards"), {start, zone});
+        return sentence(TR("from %1 %2 onwards"), {start, clocks});
     }
     const bool endsOnAnotherDate = !everyDay && from / kMsInDay != to / kMsInDay;
-    return sentence(TR("from %1 to %2 %3"), {start, readingOfClock(to, endsOnAnotherDate, withMs), zone});
+    return sentence(TR("from %1 to %2 %3"), {start, readingOfClock(to, endsOnAnotherDate, withMs), clocks});
 }
 
-std::optional<TimeInText> readTimeAtStart(std::string_view text, ShownZone zone)
+std::optional<TimeInText> readTimeAtStart(std::string_view text, const ShownZone& zone)
 {
     static const re2::RE2 kRangeSign(R"( *\.\. *)");
     constexpr std::string_view kEndsOfTime = " \t),&|";
@@ -249,7 +234,7 @@ std::optional<TimeInText> readTimeAtStart(std::string_view text, ShownZone zone)
     return TimeInText{.condition = *condition, .length = text.size() - rest.size()};
 }
 
-std::optional<TimeCondition> parseShownTime(std::string_view typed, ShownZone zone)
+std::optional<TimeCondition> parseShownTime(std::string_view typed, const ShownZone& zone)
 {
     typed = trimTyped(typed);
     const std::optional<TimeInText> time = readTimeAtStart(typed, zone);
@@ -285,7 +270,7 @@ std::optional<std::string> withoutOtherTimeUnits(std::string_view typed)
 
 std::optional<std::string> timeFilterToOffer(std::string_view typed)
 {
-    if (!parseShownTime(typed, ShownZone::Utc)) {
+    if (!parseShownTime(typed, ShownZone())) {
         return std::nullopt;
     }
     return "time = " + std::string(trimTyped(typed));

@@ -8,12 +8,10 @@
 #include <string_view>
 
 #include "core/base/id.h"
+#include "core/base/shown_zone.h"
 #include "core/base/text.h"
 
 namespace core {
-
-/// The time zone in which rows show their times. The command line always shows UTC.
-enum class ShownZone : std::uint8_t { Utc, Local };
 
 /// It compares the reading of a clock in its zone, so an hour that repeats when daylight saving time ends matches
 /// twice, just as rows show it twice.
@@ -23,8 +21,10 @@ struct TimeCondition {
     std::int64_t from = 0;
     std::int64_t to = 0;
     bool everyDay = false;
-    std::optional<std::int64_t> zoneOffsetMs = 0; // ahead of UTC; nothing: the local time zone
+    std::optional<std::int64_t> zoneOffsetMs = 0; // ahead of UTC, if it was typed; nothing: as in `zone`
+    ShownZone zone = {};
 
+    std::int64_t zoneOffsetAt(TimestampMs time) const { return zoneOffsetMs ? *zoneOffsetMs : zone.aheadMsAt(time); }
     /// False for a record without a timestamp.
     bool holdsAt(TimestampMs time) const;
     /// When it begins; for `everyDay`, on the day of `time`. This is where the Go field goes.
@@ -42,10 +42,10 @@ struct TimeInText {
 };
 
 /// The time or range with which `text` begins. A time that names no zone is in `zone`.
-std::optional<TimeInText> readTimeAtStart(std::string_view text, ShownZone zone);
+std::optional<TimeInText> readTimeAtStart(std::string_view text, const ShownZone& zone);
 
 /// All of `typed` as a date, a time of day, both, or a range of them.
-std::optional<TimeCondition> parseShownTime(std::string_view typed, ShownZone zone);
+std::optional<TimeCondition> parseShownTime(std::string_view typed, const ShownZone& zone);
 
 /// For a number that is a time of this age only as a date without separators, or as s, µs or ns since 1970: that time
 /// as rows show it. Nothing for a number that would be a time in the early 1970s. Any other text stays as it is.

@@ -406,7 +406,7 @@ private:
         out.push_back({});
         out.push_back({say(TR("Recent deletions, %1:"), {deletions.sources()}), Tone::Strong});
         for (const RecentDeletion& line : deletions.lines) {
-            out.push_back({.text = say(line.text), .lead = "  " + line.timeText() + "  ", .indent = 4});
+            out.push_back({.text = say(line.text), .lead = "  " + english(line.shownTime()) + "  ", .indent = 4});
         }
     }
 

@@ -10,6 +10,7 @@
 #include <array>
 
 #include "core/base/minute_text.h"
+#include "core/base/shown_zone.h"
 #include "core/diagnosis/answer_types/loss_words.h"
 #include "core/diagnosis/replicas/replica_phrases.h"
 
@@ -18,11 +19,11 @@ namespace core {
 namespace {
 
 /// Nothing unless both times are known, and on one day.
-std::optional<TextArg> onlyDateOf(const DamagedRecords& range)
+std::optional<std::string> onlyDateOf(const DamagedRecords& range)
 {
     const std::optional<DateAndMinute> from = dateAndMinuteOf(range.writtenAfter, Rounding::Down);
     const std::optional<DateAndMinute> to = dateAndMinuteOf(range.writtenBefore, Rounding::Up);
-    return from && to && from->date == to->date ? std::optional(from->date) : std::nullopt;
+    return from && to && from->isOnDayOf(*to) ? std::optional(english(from->date)) : std::nullopt;
 }
 
 /// The words for the records that are in one state.
@@ -110,15 +111,15 @@ Text timeSpanPhrase(const DamagedRecords& range)
     const std::optional<DateAndMinute> to = dateAndMinuteOf(range.writtenBefore, Rounding::Up);
 
     if (from && to) {
-        const bool onSameDay = from->date == to->date;
-        return sentence(onSameDay ? TR("%1 between %2 and %4 UTC") : TR("between %1 %2 and %3 %4 UTC"),
-                        {from->date, from->minute, to->date, to->minute});
+        // The two ends can lie on either side of a change to daylight saving time, so the zone is named.
+        return sentence(from->isOnDayOf(*to) ? TR("%1 between %2 and %4 %5") : TR("between %1 %2 and %3 %4 %5"),
+                        {from->date, from->minute, to->date, to->minute, arg::timePart(TimePart::ZoneName)});
     }
     if (from) {
-        return sentence(TR("after %1 %2 UTC"), {from->date, from->minute});
+        return sentence(TR("after %1 %2 %3"), {from->date, from->minute, arg::timePart(TimePart::ZoneName)});
     }
     if (to) {
-        return sentence(TR("before %1 %2 UTC"), {to->date, to->minute});
+        return sentence(TR("before %1 %2 %3"), {to->date, to->minute, arg::timePart(TimePart::ZoneName)});
     }
     return {};
 }
@@ -138,8 +139,12 @@ Text furtherTimeSpanPhrase(const DamagedRecords& range, const DamagedRecords& pr
     if (!onlyDateOf(range) || onlyDateOf(range) != onlyDateOf(previous)) {
         return timeSpanPhrase(range);
     }
-    return sentence(TR("between %1 and %2 UTC"), {dateAndMinuteOf(range.writtenAfter, Rounding::Down)->minute,
-                                                  dateAndMinuteOf(range.writtenBefore, Rounding::Up)->minute});
+    const auto minuteOf = [](std::optional<TimestampMs> time, Rounding rounding) {
+        return arg::timePart(TimePart::DatedMinute, dateAndMinuteOf(time, rounding)->minute.number);
+    };
+    return sentence(TR("between %1 and %2 %3"),
+                    {minuteOf(range.writtenAfter, Rounding::Down), minuteOf(range.writtenBefore, Rounding::Up),
+                     arg::timePart(TimePart::ZoneName)});
 }
 
 } // namespace core

@@ -303,9 +303,13 @@ Text storedSentence(std::string english)
     return sentence("{storedEnglish}", {{.kind = TextArg::Kind::Name, .text = std::move(english), .key = kStoredKey}});
 }
 
-ReportLanguage reportLanguage(std::string_view name)
+ReportLanguage reportLanguage(std::string_view name, const ShownZone& zone)
 {
-    return name == "zh_CN" ? ReportLanguage{"zh-CN", inChinese} : ReportLanguage{};
+    const bool isChinese = name == "zh_CN";
+    const auto say = isChinese ? inChinese : readable;
+    return {.code = isChinese ? "zh-CN" : "en",
+            .text = [say, zone](const Text& text) { return say(inZone(text, zone)); },
+            .zone = zone.name};
 }
 
 } // namespace core

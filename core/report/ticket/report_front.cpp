@@ -7,6 +7,7 @@
 
 #include <algorithm>
 
+#include "core/base/shown_zone.h"
 #include "core/case/server_log/quote_text.h"
 #include "core/diagnosis/answer/loss_cells.h"
 #include "core/diagnosis/incidents/problem_order.h"
@@ -87,8 +88,7 @@ private:
         for (const Text& part : head_.origin) {
             origin += said(part) + " · ";
         }
-        const std::string time = englishTime(head_.madeMs);
-        origin += said("%1", {arg::name(time.substr(0, time.find(' ')))});
+        origin += said("%1", {arg::timePart(TimePart::Date, head_.madeMs)});
 
         const TextArg subject = arg::name(head_.subject);
         const char* const footer =
@@ -311,7 +311,8 @@ private:
         }
         section(TR("Recent deletions"));
         for (const RecentDeletion& line : answer_.deletions->lines) {
-            blocks_.push_back({Kind::Event, swatchSvg(OffsetState::Deleted), {{line.timeText(), said(line.text)}}});
+            blocks_.push_back(
+                {Kind::Event, swatchSvg(OffsetState::Deleted), {{said("%1", {line.shownTime()}), said(line.text)}}});
         }
     }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/shown_zone.h"
 #include "core/io/path.h"
 #include "core/report/ticket/report.h"
 
@@ -36,8 +37,7 @@ Text originOfPin(const ReportPin& pin, const PinFigure& figure, std::span<const 
     if (std::ranges::any_of(repairs, [&pin](const Journal& repair) { return repair.startedMs <= *pin.pinnedMs; })) {
         return sentence(TR("%1. Pinned %2."), {place, arg::time(*pin.pinnedMs)});
     }
-    const std::string time = englishTime(*pin.pinnedMs);
-    return sentence(TR("%1. Pinned %2, before any repair."), {place, arg::words(time.substr(0, time.find(' ')))});
+    return sentence(TR("%1. Pinned %2, before any repair."), {place, arg::timePart(TimePart::Date, *pin.pinnedMs)});
 }
 
 } // namespace
@@ -79,11 +79,15 @@ std::vector<ReportBlock> figureBlocks(const Report& report, const ReportLanguage
     const std::vector<ReportPin> allowed = allowedPins(report);
     for (std::int64_t number = 0; const ReportPin& pin : allowed) {
         const PinFigure figure = pin.drawing.in(language);
+        Text origin = originOfPin(pin, figure, report.repairs);
+        if (!pin.zone.empty() && pin.zone != language.zone) { // a picture keeps the times that it was taken with
+            origin = sentence(TR("%1 Times in the picture are in %2."), {origin, arg::words(pin.zone)});
+        }
         blocks.push_back({.kind = Kind::Pinned,
                           .text = figure.svg,
                           .rows = figure.table,
                           .badge = language.text(sentence(TR("Figure %1."), {arg::number(++number)})),
-                          .aside = language.text(originOfPin(pin, figure, report.repairs)),
+                          .aside = language.text(origin),
                           .caption = pin.caption.empty() ? figure.kind : pin.caption});
     }
 

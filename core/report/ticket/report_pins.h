@@ -37,6 +37,7 @@ struct ReportPin {
     std::string caption = {};
     PinDrawing drawing = {};
     std::optional<std::int64_t> pinnedMs = {}; // nothing for a bookmark
+    std::string zone = {};                     // of the times in its picture; empty: it has none
     bool mayShowContents = false;              // even in a report that otherwise hides keys, values and headers
 };
 

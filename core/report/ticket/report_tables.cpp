@@ -88,7 +88,7 @@ std::vector<SheetFact> identityLines(const Report& report)
     add(TR("Broker ID"), distinct("node.id"));
     add(TR("Cluster ID"), distinct("cluster.id"));
     add(TR("Checked for Kafka version"), releaseText(report.settings.release));
-    add(TR("Generated at"), englishTime(report.madeMs));
+    lines.push_back(cell::fact(TR("Generated at"), arg::time(report.madeMs)));
     return lines;
 }
 

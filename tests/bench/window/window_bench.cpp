@@ -30,6 +30,8 @@
 #include "ui/bytes/byte_rows_view.h"
 #include "ui/bytes/hex_view.h"
 #include "ui/chart/density_plot.h"
+#include "ui/document/checks.h"
+#include "ui/document/jobs.h"
 #include "ui/overview/partitions_view.h"
 #include "ui/overview/topic_list.h"
 #include "ui/overview/treemap.h"
@@ -442,7 +444,7 @@ private:
                 paint();
             }));
             waitUntil([this] { return document().hasSettings(); });
-            document().stopAll();
+            ui::Jobs::of(document()).stopAll();
             settle();
         }
         printTimes(fmt::format("graph of {} unread logs of {} MiB", partitions, bytesEach >> 20U), 300, times);
@@ -654,7 +656,7 @@ private:
             secondsOf([&shown] { waitUntil([&shown] { return shown.segments.front().traffic != nullptr; }); });
         expect(shown.segments.front().hasTraffic(core::SegmentTraffic::Kind::Rate), "the time index gave no rate");
         waitUntil([this] { return document().hasSettings(); });
-        document().stopAll();
+        ui::Jobs::of(document()).stopAll();
         settle();
 
         const double seconds = secondsOf([this] {
@@ -759,8 +761,8 @@ private:
         const std::uint64_t before = std::exchange(peakKib_, 0);
         timeOpening(fmt::format("3 brokers of {} partitions listed", count), 900, root_ + "/cluster");
         timeEventLoop();
-        expect(document().caseMap().brokers.size() == 3 && document().assessment() != nullptr &&
-                   document().assessment()->coverage.partitions == 3 * count,
+        expect(document().caseMap().brokers.size() == 3 && ui::Checks::of(document()).assessment() != nullptr &&
+                   ui::Checks::of(document()).assessment()->coverage.partitions == 3 * count,
                "the case was not checked");
         fmt::print("{:<44} {:7} MiB  goal  400 MiB\n", "  peak memory",
                    std::max(peakKib_, processKib("RssAnon:")) / 1024);

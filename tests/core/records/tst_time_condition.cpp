@@ -18,8 +18,17 @@ constexpr std::int64_t kDecember28 = 1'798'416'000'000; // 2026, by `date -u -d 
 constexpr std::int64_t kOctober25 = kDecember28 - 64 * kDay;
 constexpr std::int64_t kThatMinute = kDecember28 + 14 * kHour + 32 * kMinute;
 
+/// In 2026, it has summer time from 29 March to 25 October, each at 01:00 UTC.
+ShownZone berlin()
+{
+    return {"Europe/Berlin", [](core::TimestampMs time) {
+                const bool isSummer = time.value >= kOctober25 - 210 * kDay + kHour && time.value < kOctober25 + kHour;
+                return isSummer ? 2 * kHour : kHour;
+            }};
+}
+
 /// Those of `times` that match, by their indexes.
-QString matching(const std::string& typed, const std::vector<std::int64_t>& times, ShownZone zone = ShownZone::Utc)
+QString matching(const std::string& typed, const std::vector<std::int64_t>& times, const ShownZone& zone = {})
 {
     const core::ParsedBatchFilter parsed = core::parseSearch(typed, zone);
     QString indexes;
@@ -42,12 +51,6 @@ class TestTimeCondition : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase()
-    {
-        qputenv("TZ", "CET-1CEST,M3.5.0,M10.5.0/3");
-        ::tzset();
-    }
-
     void aTimeStandsForAllThatReadsSo()
     {
         const std::pair<const char*, const char*> cases[] = {{"time = 2026-12-28 14:32", "123"},
@@ -154,39 +157,38 @@ private Q_SLOTS:
     {
         const std::vector<std::int64_t> times = {kThatMinute, kThatMinute - kHour,
                                                  kThatMinute - 180 * kDay - 2 * kHour};
-        QCOMPARE(matching("time = 14:32", times, ShownZone::Local), u"12");
-        QCOMPARE(matching("filter:time = 2026-12-28 14:32", times, ShownZone::Local), u"1");
-        QCOMPARE(matching("time = 14:32 UTC", times, ShownZone::Local), u"0");
-        QCOMPARE(matching("time = 2026-12-28T14:32", times, ShownZone::Local), u"1");
+        QCOMPARE(matching("time = 14:32", times, berlin()), u"12");
+        QCOMPARE(matching("filter:time = 2026-12-28 14:32", times, berlin()), u"1");
+        QCOMPARE(matching("time = 14:32 UTC", times, berlin()), u"0");
+        QCOMPARE(matching("time = 2026-12-28T14:32", times, berlin()), u"1");
 
         // Clocks show 02:30 twice in that night.
         const std::int64_t first = kOctober25 + 30 * kMinute;
-        QCOMPARE(matching("time = 2026-10-25 02:30", {first, first + kHour, first + 2 * kHour}, ShownZone::Local),
-                 u"01");
+        QCOMPARE(matching("time = 2026-10-25 02:30", {first, first + kHour, first + 2 * kHour}, berlin()), u"01");
     }
 
     void goesToTheStartOfATime()
     {
-        const auto start = [](const char* typed, ShownZone zone, std::int64_t day) {
+        const auto start = [](const char* typed, const ShownZone& zone, std::int64_t day) {
             return core::parseShownTime(typed, zone).value_or(core::TimeCondition()).startOnDayOf({day}).value;
         };
-        QCOMPARE(start("14:32", ShownZone::Utc, kDecember28 + 23 * kHour), kThatMinute);
-        QCOMPARE(start("14:32", ShownZone::Local, kDecember28 + 23 * kHour), kThatMinute + kDay - kHour);
-        QCOMPARE(start("2026-12-28 14:32", ShownZone::Utc, 0), kThatMinute);
-        QCOMPARE(start("02:30", ShownZone::Local, kOctober25), kOctober25 + 30 * kMinute);
-        QCOMPARE(start("03:30", ShownZone::Local, kOctober25), kOctober25 + 150 * kMinute);
+        QCOMPARE(start("14:32", ShownZone(), kDecember28 + 23 * kHour), kThatMinute);
+        QCOMPARE(start("14:32", berlin(), kDecember28 + 23 * kHour), kThatMinute + kDay - kHour);
+        QCOMPARE(start("2026-12-28 14:32", ShownZone(), 0), kThatMinute);
+        QCOMPARE(start("02:30", berlin(), kOctober25), kOctober25 + 30 * kMinute);
+        QCOMPARE(start("03:30", berlin(), kOctober25), kOctober25 + 150 * kMinute);
     }
 
     /// The wording is the point: it tells the span and the zone that were understood.
     void saysHowATimeWasUnderstood()
     {
-        const auto reading = [](const char* typed, ShownZone zone) {
+        const auto reading = [](const char* typed, const ShownZone& zone) {
             return core::english(core::parseSearch(typed, zone).reading);
         };
-        QCOMPARE(reading("time = 14:32", ShownZone::Utc).c_str(),
+        QCOMPARE(reading("time = 14:32", ShownZone()).c_str(),
                  "Understood as the time from 14:32:00 to 14:32:59 UTC, on every day.");
-        QCOMPARE(reading("time >= 2026-12-28 14:33", ShownZone::Local).c_str(),
-                 "Understood as the time from 2026-12-28 14:33:00 local time onwards.");
+        QCOMPARE(reading("time >= 2026-12-28 14:33", berlin()).c_str(),
+                 "Understood as the time from 2026-12-28 14:33:00 Europe/Berlin onwards.");
     }
 };
 

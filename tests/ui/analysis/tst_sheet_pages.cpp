@@ -21,6 +21,7 @@
 #include "ui/analysis/settings_panel.h"
 #include "ui/analysis/sheet_table.h"
 #include "ui/chart/history_chart.h"
+#include "ui/document/checks.h"
 #include "ui/replicas/compare_view.h"
 #include "ui/state/state_view.h"
 #include "ui/timeline/timeline_canvas.h"
@@ -195,7 +196,7 @@ private Q_SLOTS:
     {
         const test::PartitionCopy copy;
         const OpenPage shown(copy.dir, "health", Qt::Key_S, kCtrlShift);
-        const std::size_t before = shown.document().findings().size();
+        const std::size_t before = ui::Checks::of(shown.document()).findings().size();
         QFile file(copy.temporary.filePath(u"server.properties"_s));
         QVERIFY(file.open(QIODevice::WriteOnly));
         file.write("log.index.size.max.bytes=24\n");
@@ -203,7 +204,7 @@ private Q_SLOTS:
         shown.window->findChild<ui::SettingsPanel*>()->loadFiles({file.fileName()});
         shown.settle();
         QCOMPARE(shown.window->findChild<QLineEdit*>(u"segment.index.bytes"_s)->text(), u"24"_s);
-        QVERIFY(shown.document().findings().size() > before);
+        QVERIFY(ui::Checks::of(shown.document()).findings().size() > before);
     }
 
     void transactionsAreListedSortedAndFiltered()

@@ -10,6 +10,7 @@
 #include "ui/bytes/hex_view.h"
 #include "ui/bytes/match_stepper.h"
 #include "ui/bytes/sector_lane.h"
+#include "ui/document/checks.h"
 #include "ui/records/record_actions.h"
 #include "ui/timeline/match_lane.h"
 #include "ui/widgets/banner.h"
@@ -389,7 +390,7 @@ private Q_SLOTS:
                  qPrintable(b.banner().text()));
 
         // The misplaced batch has the offsets 46,157 to 46,256. The records around those are intact.
-        for (const core::Finding& finding : b.workspace().document().findings()) {
+        for (const core::Finding& finding : ui::Checks::of(b.workspace().document()).findings()) {
             const auto isAmongIntact = [](const core::FindingPlace& place) {
                 return place.offset > core::Offset{33'136};
             };

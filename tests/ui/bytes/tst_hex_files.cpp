@@ -275,3 +275,4 @@ void TestHexFiles::rangesOfASource()
 
 QTEST_MAIN(TestHexFiles)
 #include "tst_hex_files.moc"
+#include "ui/document/batch_indexes.h"

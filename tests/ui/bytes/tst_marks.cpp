@@ -13,6 +13,7 @@
 #include "tests/ui/window/document_probe.h"
 #include "ui/bytes/field_tree_model.h"
 #include "ui/bytes/hex_view.h"
+#include "ui/document/checks.h"
 #include "ui/health/finding_detail.h"
 #include "ui/health/health_view.h"
 #include "ui/health/place_picture.h"
@@ -399,7 +400,8 @@ private Q_SLOTS:
         }
         w.open(dir);
         w.idle();
-        QCOMPARE(std::ranges::count(w.document().findings(), "pid-sequence-gap", &core::Finding::id), 0);
+        QCOMPARE(std::ranges::count(ui::Checks::of(w.document()).findings(), "pid-sequence-gap", &core::Finding::id),
+                 0);
         QCOMPARE(std::ranges::count_if(w.canvas().data().marks,
                                        [](const ui::TimelineMark& mark) { return mark.look < ui::Look::Ok; }),
                  1);
@@ -418,7 +420,7 @@ private Q_SLOTS:
         }
         w.open(dir);
         w.idle();
-        const QString title = ui::localized(w.document().assessment()->incidents.at(0).title);
+        const QString title = ui::localized(ui::Checks::of(w.document()).assessment()->incidents.at(0).title);
         QVERIFY2(title.startsWith(u"26 acknowledged records") && title.contains(u"orders-0") &&
                      title.contains(u"corrupt"),
                  qPrintable(title));
@@ -569,7 +571,7 @@ private Q_SLOTS:
         w.open(dir);
         w.idle();
         int indexes = 0;
-        for (const core::Finding& finding : w.document().findings()) {
+        for (const core::Finding& finding : ui::Checks::of(w.document()).findings()) {
             if (finding.file.ends_with("index") && core::isProblem(finding)) {
                 QVERIFY2(!w.child<ui::QuickRebuild>()->allows(finding), finding.id.c_str());
                 ++indexes;

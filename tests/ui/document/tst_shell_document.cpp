@@ -11,7 +11,10 @@
 #include "tests/support/bytes.h"
 #include "tests/support/fixtures.h"
 #include "tests/support/paths.h"
+#include "ui/document/batch_indexes.h"
+#include "ui/document/checks.h"
 #include "ui/document/document.h"
+#include "ui/document/jobs.h"
 #include "ui/document/scope_records.h"
 
 using namespace ui;
@@ -96,7 +99,7 @@ private Q_SLOTS:
     void aChangeThatKeepsSizeAndTimeIsNoticed();
 
 private:
-    static void settle(const Document& document) { QTRY_VERIFY_WITH_TIMEOUT(document.isAssessed(), 20'000); }
+    static void settle(const Document& document) { QTRY_VERIFY_WITH_TIMEOUT(Checks::of(document).isAssessed(), 20'000); }
     QString copyOfDemo()
     {
         const QString target = folder_.filePath(QString::number(++copies_));
@@ -128,9 +131,9 @@ void TestShellDocument::opensAPartition()
     QCOMPARE(document.glance().segments.size(), document.partition()->segments.size());
     QVERIFY(document.glance().logEnd.has_value());
     settle(document);
-    QCOMPARE(document.coverage().depth, core::Depth::Decode);
-    QVERIFY(document.assessment()->scanned.records > 0);
-    QVERIFY(document.jobs().empty());
+    QCOMPARE(Checks::of(document).coverage().depth, core::Depth::Decode);
+    QVERIFY(Checks::of(document).assessment()->scanned.records > 0);
+    QVERIFY(Jobs::of(document).titled().empty());
 }
 
 void TestShellDocument::openingNeverWrites()
@@ -140,8 +143,8 @@ void TestShellDocument::openingNeverWrites()
     {
         Document document(demo + u"/orders-0"_s);
         settle(document);
-        QVERIFY(document.batchIndex(core::Offset{0}) == nullptr);
-        QSignalSpy ready(&document, &Document::batchIndexReady);
+        QVERIFY(BatchIndexes::of(document).find(core::Offset{0}) == nullptr);
+        QSignalSpy ready(&BatchIndexes::of(document), &BatchIndexes::ready);
         QVERIFY(ready.wait(10'000));
     }
     QCOMPARE(stateOf(demo), before);
@@ -150,13 +153,13 @@ void TestShellDocument::openingNeverWrites()
 void TestShellDocument::findsWhatIsWrong()
 {
     Document document(copyOfDemo() + u"/orders-0"_s);
-    QSignalSpy findings(&document, &Document::findingsChanged);
+    QSignalSpy findings(&Checks::of(document), &Checks::findingsChanged);
     settle(document);
     QVERIFY(findings.count() >= 1);
     // resources/demo.md: the position of the third entry of this index is wrong, nothing else.
-    QCOMPARE(document.verdict().problem.severity, core::Severity::Wrong);
-    QCOMPARE(document.findings().front().file, "00000000000000001700.index");
-    QVERIFY(std::is_sorted(document.findings().begin(), document.findings().end(),
+    QCOMPARE(Checks::of(document).verdict().problem.severity, core::Severity::Wrong);
+    QCOMPARE(Checks::of(document).findings().front().file, "00000000000000001700.index");
+    QVERIFY(std::is_sorted(Checks::of(document).findings().begin(), Checks::of(document).findings().end(),
                            [](const core::Finding& a, const core::Finding& b) { return a.severity < b.severity; }));
 }
 
@@ -164,18 +167,18 @@ void TestShellDocument::severityOnlyRises()
 {
     Document document(copyOfDemo() + u"/orders-0"_s);
     std::vector<int> seen;
-    connect(&document, &Document::verdictChanged, this, [&] {
-        seen.push_back(document.verdict().problem.severity ? static_cast<int>(*document.verdict().problem.severity)
+    connect(&Checks::of(document), &Checks::verdictChanged, this, [&] {
+        seen.push_back(Checks::of(document).verdict().problem.severity ? static_cast<int>(*Checks::of(document).verdict().problem.severity)
                                                            : 99);
     });
     settle(document);
-    document.check(); // once more: what is known stays until it ends
+    Checks::of(document).start(); // once more: what is known stays until it ends
     QCOMPARE(document.stage(), Document::Stage::Checking);
-    QVERIFY(!document.findings().empty());
+    QVERIFY(!Checks::of(document).findings().empty());
     settle(document);
     seen.erase(seen.begin()); // the glance: nothing known
     QVERIFY(std::is_sorted(seen.rbegin(), seen.rend()));
-    QCOMPARE(document.verdict().problem.severity, core::Severity::Wrong);
+    QCOMPARE(Checks::of(document).verdict().problem.severity, core::Severity::Wrong);
 }
 
 void TestShellDocument::theWindowTellsWhatAssessTells_data()
@@ -202,16 +205,16 @@ void TestShellDocument::theWindowTellsWhatAssessTells()
     const core::Assessment checked =
         core::assess(core::caseOf(partition.directory).narrowedTo({partition.dir}), {}, {});
     const std::vector<core::Finding>& expected = checked.findings;
-    QCOMPARE(described(document.findings()), described(expected));
-    QCOMPARE(document.assessment()->scanned.batches, checked.scanned.batches);
-    QCOMPARE(document.assessment()->scanned.records, checked.scanned.records);
+    QCOMPARE(described(Checks::of(document).findings()), described(expected));
+    QCOMPARE(Checks::of(document).assessment()->scanned.batches, checked.scanned.batches);
+    QCOMPARE(Checks::of(document).assessment()->scanned.records, checked.scanned.records);
 }
 
 void TestShellDocument::anotherShutdownIsJudgedInOnePass()
 {
     Document document(copyOfDemo() + u"/orders-0"_s);
     QStringList titles;
-    connect(&document, &Document::jobStarted, this, [&](const JobHandle* job) {
+    connect(&Jobs::of(document), &Jobs::started, this, [&](const JobHandle* job) {
         if (job->title().startsWith(u"Checking"_s)) {
             titles.push_back(job->title());
         }
@@ -223,7 +226,7 @@ void TestShellDocument::anotherShutdownIsJudgedInOnePass()
     settle(document);
     QCOMPARE(titles, QStringList{u"Checking records"_s});
     titles.clear();
-    document.check(); // all anew
+    Checks::of(document).start(); // all anew
     settle(document);
     QCOMPARE(titles, QStringList{u"Checking records"_s});
 }
@@ -316,7 +319,7 @@ void TestShellDocument::missingPathFails()
     QCOMPARE(document.stage(), Document::Stage::Failed);
     QVERIFY(document.failure().contains(u"/nowhere/orders-3"_s));
     QVERIFY(!document.hasGlance());
-    QVERIFY(document.batchIndex(core::Offset{0}) == nullptr);
+    QVERIFY(BatchIndexes::of(document).find(core::Offset{0}) == nullptr);
     document.reload();
     settle(document);
     QCOMPARE(document.stage(), Document::Stage::Failed);
@@ -327,21 +330,21 @@ void TestShellDocument::batchIndexHoldsEveryBatch()
     Document document(killed_ + u"/clicks-0"_s);
     settle(document);
     const core::Segment segment = document.partition()->segments.front();
-    QSignalSpy ready(&document, &Document::batchIndexReady);
-    std::shared_ptr<const BatchIndex> index = document.batchIndex(segment.base);
-    QTRY_VERIFY_WITH_TIMEOUT((index = document.batchIndex(segment.base)) != nullptr && index->complete, 10'000);
+    QSignalSpy ready(&BatchIndexes::of(document), &BatchIndexes::ready);
+    std::shared_ptr<const BatchIndex> index = BatchIndexes::of(document).find(segment.base);
+    QTRY_VERIFY_WITH_TIMEOUT((index = BatchIndexes::of(document).find(segment.base)) != nullptr && index->complete, 10'000);
     QVERIFY(ready.count() >= 1);
     QCOMPARE(index->positions, framesOf(killed_ + u"/clicks-0/"_s + QString::fromStdString(segment.log.name)));
     QVERIFY(index->damage.empty());
-    QCOMPARE(document.batchIndex(segment.base), index); // kept
+    QCOMPARE(BatchIndexes::of(document).find(segment.base), index); // kept
 }
 
 void TestShellDocument::batchIndexOfAnAbsentSegment()
 {
     Document document(killed_ + u"/clicks-0"_s);
     settle(document);
-    QVERIFY(document.batchIndex(core::Offset{-5}) == nullptr);
-    QVERIFY(document.jobs().empty());
+    QVERIFY(BatchIndexes::of(document).find(core::Offset{-5}) == nullptr);
+    QVERIFY(Jobs::of(document).titled().empty());
 }
 
 void TestShellDocument::newerTaskReplacesTheOlder()
@@ -352,7 +355,7 @@ void TestShellDocument::newerTaskReplacesTheOlder()
     std::atomic<bool> begun = false;
     std::atomic<bool> stopped = false;
     int heard = 0;
-    document.run<int>(
+    Jobs::of(document).run<int>(
         &receiver, u"slot"_s, u"older"_s,
         [&begun, &stopped](const core::RunContext& context) -> core::Result<int> {
             begun = true;
@@ -364,13 +367,13 @@ void TestShellDocument::newerTaskReplacesTheOlder()
         },
         [&](const core::Result<int>&) { heard = 1; });
     QTRY_VERIFY(begun); // or it would be skipped
-    QCOMPARE(document.jobs().size(), 1U);
-    document.run<int>(
+    QCOMPARE(Jobs::of(document).titled().size(), 1U);
+    Jobs::of(document).run<int>(
         &receiver, u"slot"_s, u"newer"_s, [](const core::RunContext&) -> core::Result<int> { return 2; },
         [&](const core::Result<int>& result) { heard = result.value(); });
     QTRY_COMPARE(heard, 2);
     QTRY_VERIFY(stopped);
-    QTRY_VERIFY(document.jobs().empty());
+    QTRY_VERIFY(Jobs::of(document).titled().empty());
     QCOMPARE(heard, 2);
 }
 
@@ -380,7 +383,7 @@ void TestShellDocument::receiverThatGoesHearsNothing()
     settle(document);
     bool heard = false;
     auto receiver = std::make_unique<QObject>();
-    document.run<int>(
+    Jobs::of(document).run<int>(
         receiver.get(), u"slot"_s, u"task"_s,
         [](const core::RunContext& context) -> core::Result<int> {
             while (!context.stopRequested()) {
@@ -390,7 +393,7 @@ void TestShellDocument::receiverThatGoesHearsNothing()
         },
         [&](const core::Result<int>&) { heard = true; });
     receiver.reset();
-    QTRY_VERIFY(document.jobs().empty());
+    QTRY_VERIFY(Jobs::of(document).titled().empty());
     QVERIFY(!heard);
 }
 
@@ -399,7 +402,7 @@ void TestShellDocument::failingWorkIsAnError()
     Document document(killed_);
     settle(document);
     QString said;
-    document.run<int>(
+    Jobs::of(document).run<int>(
         this, u"slot"_s, u"task"_s,
         [](const core::RunContext&) -> core::Result<int> { throw std::runtime_error("no memory"); },
         [&](const core::Result<int>& result) { said = QString::fromStdString(result.error().detail); });
@@ -412,7 +415,7 @@ void TestShellDocument::destroyingStopsTheWork()
     settle(*document);
     std::atomic<int> running = 0;
     for (int i = 0; i < 4; ++i) {
-        document->run<int>(
+        Jobs::of(*document).run<int>(
             this, QString::number(i), u"task"_s,
             [&running](const core::RunContext& context) -> core::Result<int> {
                 ++running;
@@ -476,7 +479,7 @@ void TestShellDocument::reloadReadsAnew()
     QVERIFY(glance.wait(10'000));
     settle(document);
     QCOMPARE(document.partition()->files.size(), before - 1);
-    const auto& findings = document.findings();
+    const auto& findings = Checks::of(document).findings();
     QVERIFY(std::any_of(findings.begin(), findings.end(),
                         [](const core::Finding& one) { return one.id == "tidx-missing"; }));
 }

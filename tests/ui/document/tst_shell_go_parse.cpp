@@ -68,27 +68,24 @@ void TestShellGoParse::readings_data()
 void TestShellGoParse::readings()
 {
     QFETCH(QString, text);
-    const GoTarget target = parseGo(text, false);
+    const GoTarget target = parseGo(text, {});
     QTEST(target.kind, "kind");
     QTEST(static_cast<qint64>(target.number), "number");
 }
 
 void TestShellGoParse::localZone()
 {
-    const QByteArray before = qgetenv("TZ");
-    qputenv("TZ", "Asia/Shanghai");
-    tzset();
-    QCOMPARE(parseGo(u"2025-11-28 17:00"_s, true).number, 1'764'320'400'000);
-    QCOMPARE(parseGo(u"2025-11-28 09:00Z"_s, true).number, 1'764'320'400'000);
-    qputenv("TZ", before);
-    tzset();
+    const core::ShownZone shanghai = zoneNamed(u"Asia/Shanghai"_s);
+    QCOMPARE(parseGo(u"2025-11-28 17:00"_s, shanghai).number, 1'764'320'400'000);
+    QCOMPARE(parseGo(u"2025-11-28 09:00Z"_s, shanghai).number, 1'764'320'400'000);
 }
 
 void TestShellGoParse::commands()
 {
-    QCOMPARE(parseGo(u">reload"_s, false), (GoTarget{Kind::Command, 0, u"reload"_s}));
-    QCOMPARE(parseGo(u"> "_s, false), (GoTarget{Kind::Command, 0, QString()}));
+    QCOMPARE(parseGo(u">reload"_s, {}), (GoTarget{Kind::Command, 0, u"reload"_s}));
+    QCOMPARE(parseGo(u"> "_s, {}), (GoTarget{Kind::Command, 0, QString()}));
 }
 
 QTEST_APPLESS_MAIN(TestShellGoParse)
 #include "tst_shell_go_parse.moc"
+#include "ui/widgets/time_zones.h"

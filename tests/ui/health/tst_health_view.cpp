@@ -10,6 +10,7 @@
 #include "tests/support/shown_window.h"
 #include "tests/ui/more_menu.h"
 #include "tests/ui/window_bench.h"
+#include "ui/document/checks.h"
 #include "ui/health/entry_targets_pane.h"
 #include "ui/health/finding_detail.h"
 #include "ui/health/health_filter.h"
@@ -265,7 +266,7 @@ private Q_SLOTS:
     {
         Damaged damaged;
         QTRY_VERIFY(damaged.isReady());
-        QCOMPARE(damaged.current().id, damaged.shown->document().findings().front().id);
+        QCOMPARE(damaged.current().id, ui::Checks::of(damaged.shown->document()).findings().front().id);
         QCOMPARE(damaged.selection().finding.toStdString(), damaged.current().id);
         QCOMPARE(damaged.selection().pos, damaged.current().places.front().filePos);
         QVERIFY(damaged.view()->problems().isVisible() && damaged.view()->problems().currentRow() == 0);
@@ -322,7 +323,7 @@ private Q_SLOTS:
         QVERIFY(!notes->isChecked());
         notes->setChecked(true);
 
-        damaged.shown->document().check();
+        ui::Checks::of(damaged.shown->document()).start();
         QTRY_VERIFY(!damaged.isReady());
         QTRY_VERIFY(damaged.isReady());
         QCOMPARE(damaged.current().file, file);
@@ -352,7 +353,7 @@ private Q_SLOTS:
         Damaged damaged;
         QTRY_VERIFY(damaged.isReady());
         ui::HealthView& view = *damaged.view();
-        const std::size_t all = damaged.shown->document().findings().size();
+        const std::size_t all = ui::Checks::of(damaged.shown->document()).findings().size();
         const auto* const filter = view.findChild<ui::HealthFilter*>();
         QVERIFY(!filter->isVisible());
         test::chooseInMore(*damaged.shown->window, u"Filter and Group"_s);
@@ -381,7 +382,7 @@ private Q_SLOTS:
         ShownWindow shown(copy.dir);
         QTRY_VERIFY(shown.isReady());
         const ui::HealthView* const view = shown.view<ui::HealthView>("health");
-        for (const Finding& finding : shown.document().findings()) {
+        for (const Finding& finding : ui::Checks::of(shown.document()).findings()) {
             QVERIFY2(finding.severity == Severity::Info, finding.id.c_str());
         }
         QVERIFY(view->strip().text().isEmpty() && view->chosenFinding() == nullptr);

@@ -19,6 +19,8 @@
 #include "tests/ui/window/painted_text.h"
 #include "ui/chart/density_plot.h"
 #include "ui/chart/gap_plot.h"
+#include "ui/document/checks.h"
+#include "ui/document/jobs.h"
 #include "ui/document/selected_unit.h"
 #include "ui/indexes/index_diagram.h"
 #include "ui/indexes/index_health_panel.h"
@@ -302,11 +304,11 @@ private Q_SLOTS:
         view.resize(1366, 620);
         view.show();
         QVERIFY(opened.wait());
-        QTRY_VERIFY(view.isLoaded() && opened.document.jobs().empty());
-        const auto finding = std::ranges::find_if(opened.document.findings(), [&damage](const core::Finding& each) {
+        QTRY_VERIFY(view.isLoaded() && ui::Jobs::of(opened.document).titled().empty());
+        const auto finding = std::ranges::find_if(ui::Checks::of(opened.document).findings(), [&damage](const core::Finding& each) {
             return each.id == damage.finding && each.segment == core::Offset{damage.base};
         });
-        QVERIFY(finding != opened.document.findings().end());
+        QVERIFY(finding != ui::Checks::of(opened.document).findings().end());
         const IndexFile file = core::indexFileOf(finding->file).value();
         const QColor ink = ui::Tints::current().foreground(ui::lookOf(finding->severity));
 

@@ -11,6 +11,7 @@
 #include "tests/ui/overview/topic_rows.h"
 #include "tests/ui/window/clipped_text.h"
 #include "tests/ui/window_bench.h"
+#include "ui/document/checks.h"
 #include "ui/overview/answer_pane.h"
 #include "ui/overview/partitions_view.h"
 #include "ui/overview/short_name.h"
@@ -182,7 +183,7 @@ private Q_SLOTS:
             list().tree().setCurrentIndex(model.indexOf(topic));
             std::set<std::string> dirs;
             for (const std::size_t i : page().answer().selectedProblem()->findings) {
-                dirs.insert(bench_->document().assessment()->findings[i].dir);
+                dirs.insert(ui::Checks::of(bench_->document()).assessment()->findings[i].dir);
             }
             return dirs;
         };

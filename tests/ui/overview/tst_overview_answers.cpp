@@ -14,6 +14,7 @@
 #include "tests/ui/window/clipped_text.h"
 #include "tests/ui/window_bench.h"
 #include "ui/chart/segment_strip.h"
+#include "ui/document/checks.h"
 #include "ui/overview/answer_pane.h"
 #include "ui/overview/partitions_view.h"
 #include "ui/plan/plan_view.h"
@@ -31,7 +32,7 @@ class TestOverviewAnswers : public QObject {
     std::unique_ptr<test::WindowBench> bench_;
 
     ui::PartitionsView& page() const { return *bench_->window().overview(); }
-    const core::Assessment& result() const { return *bench_->document().assessment(); }
+    const core::Assessment& result() const { return *ui::Checks::of(bench_->document()).assessment(); }
 
     /// Null unless one is visible.
     QWidget* shown(const QString& name) const
@@ -289,7 +290,7 @@ private Q_SLOTS:
         QCOMPARE(bench_->document().title(), u"__cluster_metadata-0"_s);
 
         // Fields shows a match, and not the first record of the log, which the filter hides.
-        QTRY_VERIFY(bench_->document().isAssessed());
+        QTRY_VERIFY(ui::Checks::of(bench_->document()).isAssessed());
         QTRY_VERIFY(bench_->workspace().selection().current().offset > core::Offset{0});
     }
 };

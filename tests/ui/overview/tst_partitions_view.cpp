@@ -7,6 +7,7 @@
 
 #include "core/diagnosis/check_partition/check_cache.h"
 #include "tests/ui/window_bench.h"
+#include "ui/document/checks.h"
 #include "ui/health/finding_rows.h"
 #include "ui/overview/partitions_view.h"
 #include "ui/report/report_work.h"
@@ -72,7 +73,7 @@ void TestPartitionsView::nothingToReadIsNotHealthy()
     QVERIFY(QDir(bench_->demo()).removeRecursively());
     bench_->document().reload();
     QTRY_VERIFY(verdict().contains(u"Not fully checked"_s));
-    QVERIFY(bench_->document().findings().empty());
+    QVERIFY(ui::Checks::of(bench_->document()).findings().empty());
     QVERIFY(QDir().mkdir(bench_->demo()));
     bench_->open(bench_->demo());
     const ui::BarWords words = bench_->window().verdictBar()->words();

@@ -14,6 +14,7 @@
 #include "core/io/syscalls.h"
 #include "tests/support/shown_window.h"
 #include "tests/ui/plan/plan_reading.h"
+#include "ui/document/checks.h"
 #include "ui/document/navigator.h"
 #include "ui/health/health_view.h"
 #include "ui/widgets/banner.h"
@@ -74,7 +75,7 @@ public:
     bool isIn(ui::PlanView::State state) const { return plan() != nullptr && plan()->state() == state && isReady(); }
     bool hasFinding(const std::string& id) const
     {
-        return std::ranges::any_of(shown->document().findings(),
+        return std::ranges::any_of(ui::Checks::of(shown->document()).findings(),
                                    [&](const core::Finding& finding) { return finding.id == id && !finding.harmless; });
     }
     QAction* action(const QString& id) const { return shown->window->actions().action(id); }
@@ -85,7 +86,7 @@ public:
     {
         QTRY_VERIFY(isReady());
         QVERIFY(hasFinding(id));
-        const auto& findings = shown->document().findings();
+        const auto& findings = ui::Checks::of(shown->document()).findings();
         const auto found = std::ranges::find(findings, id, &core::Finding::id);
         shown->workspace().navigator().goToFinding(*found);
         shown->workspace().showPage(QStringLiteral("health"));

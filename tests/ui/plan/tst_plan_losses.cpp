@@ -10,6 +10,7 @@
 #include "core/report/ticket/report_page.h"
 #include "tests/ui/plan/repair_case.h"
 #include "ui/bytes/diff_panel.h"
+#include "ui/document/checks.h"
 #include "ui/report/report_pages.h"
 #include "ui/report/report_work.h"
 
@@ -125,7 +126,7 @@ private Q_SLOTS:
         QTest::mouseClick(plan.executeButton(), Qt::LeftButton);
         QTRY_VERIFY_WITH_TIMEOUT(plan.state() == State::Done && broker.shown->isReady(), 30'000);
         QCOMPARE(broker.shown->workspace().page(), u"overview"_s);
-        QVERIFY(!broker.shown->document().verdict().problem.severity);
+        QVERIFY(!ui::Checks::of(broker.shown->document()).verdict().problem.severity);
     }
 
     void onePartitionOfACaseExportsWhatItLoses()

@@ -14,6 +14,7 @@
 #include "tests/ui/plan/plan_reading.h"
 #include "ui/bytes/diff_panel.h"
 #include "ui/bytes/hex_view.h"
+#include "ui/document/checks.h"
 #include "ui/health/health_view.h"
 #include "ui/plan/plan_steps_model.h"
 #include "ui/plan/plan_view.h"
@@ -74,7 +75,7 @@ public:
     bool isIn(PlanView::State state) const { return plan() != nullptr && plan()->state() == state && isReady(); }
     bool hasFinding() const
     {
-        return std::ranges::any_of(shown->document().findings(), [](const core::Finding& finding) {
+        return std::ranges::any_of(ui::Checks::of(shown->document()).findings(), [](const core::Finding& finding) {
             return finding.file == test::kTimeIndex && !finding.harmless;
         });
     }

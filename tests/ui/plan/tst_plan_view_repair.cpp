@@ -12,6 +12,7 @@
 #include "tests/support/step_faults.h"
 #include "tests/ui/plan/repair_case.h"
 #include "ui/bytes/diff_panel.h"
+#include "ui/document/checks.h"
 #include "ui/plan/history_dialog.h"
 #include "ui/plan/plan_view.h"
 #include "ui/widgets/fonts.h"
@@ -419,7 +420,7 @@ void TestPlanViewRepair::aLossIsNamedAndNeedsItsOwnButton()
 
     broken.execute();
     QTRY_VERIFY(broken.isIn(State::Done));
-    QVERIFY(!broken.shown->document().verdict().problem.severity);
+    QVERIFY(!ui::Checks::of(broken.shown->document()).verdict().problem.severity);
     broken.undo();
     QCOMPARE(broken.now(), broken.before);
 }

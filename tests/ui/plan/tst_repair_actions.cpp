@@ -14,6 +14,7 @@
 #include "core/remedy/repair/repair_verbs.h"
 #include "tests/support/step_faults.h"
 #include "tests/ui/plan/repair_case.h"
+#include "ui/document/checks.h"
 #include "ui/plan/history_dialog.h"
 #include "ui/plan/plan_topic_id.h"
 #include "ui/widgets/banner.h"
@@ -190,7 +191,7 @@ void TestRepairActions::outcomeComesTrue()
     broken.execute();
     QTRY_VERIFY(broken.isIn(State::Done));
     QVERIFY(test::said(*broken.plan(), test::Band::Remains).isEmpty()); // now it is no longer a plan
-    const core::Verdict& now = broken.shown->document().verdict();
+    const core::Verdict& now = ui::Checks::of(broken.shown->document()).verdict();
     QCOMPARE(core::english(core::headlineOf(said.problem)), core::english(core::headlineOf(now.problem)));
     QCOMPARE(core::english(said.startup.headline), core::english(now.startup.headline));
     QVERIFY(said.problem.rating == now.problem.rating && said.startup.rating == now.startup.rating);

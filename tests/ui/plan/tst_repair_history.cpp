@@ -14,6 +14,7 @@
 #include "core/remedy/repair/repair_verbs.h"
 #include "tests/support/repair_bench.h"
 #include "tests/ui/plan/repair_case.h"
+#include "ui/document/checks.h"
 #include "ui/plan/history_dialog.h"
 #include "ui/widgets/banner.h"
 
@@ -205,7 +206,7 @@ void TestRepairHistory::bannerEndsIt()
     ui::Banner& banner = *broken.shown->window->banner();
     QTRY_VERIFY(banner.text().contains(u"was interrupted"_s));
     QVERIFY(banner.text().contains(u"Resume completes it; Undo reverts it"_s));
-    QTRY_COMPARE(broken.shown->document().verdict().problem.id, "change-interrupted");
+    QTRY_COMPARE(ui::Checks::of(broken.shown->document()).verdict().problem.id, "change-interrupted");
     QCOMPARE(banner.button()->text(), u"Resume…"_s);
     QCOMPARE(banner.otherButton()->text(), u"Undo…"_s);
     QPushButton* chosen = resume ? banner.button() : banner.otherButton();

@@ -5,6 +5,7 @@
 
 #include "tests/support/fixtures.h"
 #include "tests/ui/explorer.h"
+#include "ui/document/checks.h"
 #include "ui/plan/quick_rebuild.h"
 #include "ui/widgets/banner.h"
 #include "ui/widgets/panel_header.h"
@@ -39,7 +40,7 @@ private Q_SLOTS:
             e.open(path);
             e.press(Qt::Key_1, Qt::ControlModifier);
             const auto allows = [&e](const core::Finding& each) { return e.child<ui::QuickRebuild>()->allows(each); };
-            return std::ranges::any_of(e.document().findings(), allows);
+            return std::ranges::any_of(ui::Checks::of(e.document()).findings(), allows);
         };
         QVERIFY(offersRebuild(dir));
 

@@ -16,6 +16,9 @@
 #include "ui/bytes/fields_panel.h"
 #include "ui/bytes/hex_minimap.h"
 #include "ui/bytes/hex_view.h"
+#include "ui/document/checks.h"
+#include "ui/document/following.h"
+#include "ui/document/jobs.h"
 #include "ui/records/follow_bar.h"
 #include "ui/timeline/match_lane.h"
 #include "ui/timeline/timeline_canvas.h"
@@ -102,7 +105,7 @@ private Q_SLOTS:
             }
             return core::ListPlace();
         });
-        e.document().stopAll();
+        ui::Jobs::of(e.document()).stopAll();
         e.idle();
         QVERIFY2(e.records()->accessibleDescription().startsWith(u"Stopped before"),
                  qPrintable(e.records()->accessibleDescription()));
@@ -204,7 +207,7 @@ private Q_SLOTS:
         const QRegularExpression truncatedThenRolled(uR"(^\D*truncated\D+16\D+12\D+segment\D+12\b)"_s);
         QVERIFY2(events.contains(truncatedThenRolled), qPrintable(events));
         e.click(e.child<QPushButton>(u"log.follow"_s));
-        QVERIFY(!e.document().isFollowing());
+        QVERIFY(!ui::Following::of(e.document()).isOn());
     }
 
     void logShowsTheOffsetOfAnIndexFinding()
@@ -243,7 +246,7 @@ private Q_SLOTS:
         test::writeFiles(QFileInfo(e.dir()).path().toStdString(), builder.files());
         e.open(e.dir());
         const auto missing = [&e] {
-            return std::ranges::count(e.document().findings(), "ck-hw-beyond-leo", &core::Finding::id);
+            return std::ranges::count(ui::Checks::of(e.document()).findings(), "ck-hw-beyond-leo", &core::Finding::id);
         };
         QCOMPARE(missing(), 1);
         e.press(Qt::Key_L, Qt::ControlModifier | Qt::ShiftModifier);
@@ -256,7 +259,7 @@ private Q_SLOTS:
         Explorer e;
         e.write(e.active.records(20'000, 1));
         e.enter(Qt::Key_G, u"filter:data"_s);
-        connect(&e.document(), &ui::Document::jobStarted, &e.document(), [&e](const ui::JobHandle* job) {
+        connect(&ui::Jobs::of(e.document()), &ui::Jobs::started, &e.document(), [&e](const ui::JobHandle* job) {
             if (job->title() == u"Exporting records") {
                 e.document().reload();
                 e.document().openPartition({});

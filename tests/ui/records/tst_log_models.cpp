@@ -1,5 +1,6 @@
 #include <QTest>
 
+#include "ui/document/batch_indexes.h"
 #include "ui/document/document.h"
 #include "ui/document/log_steps.h"
 #include "ui/records/list_row.h"

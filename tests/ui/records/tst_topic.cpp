@@ -8,6 +8,7 @@
 
 #include "tests/ui/explorer.h"
 #include "ui/bytes/fields_panel.h"
+#include "ui/document/following.h"
 #include "ui/timeline/traffic_graph.h"
 #include "ui/widgets/banner.h"
 #include "ui/widgets/elided_label.h"
@@ -365,7 +366,7 @@ private Q_SLOTS:
         page.records()->setFocus();
         page.press(Qt::Key_Home);
         QCOMPARE(page.offset(), 0);
-        QVERIFY(page.document().isFollowing() && !page.latest().isEnabled());
+        QVERIFY(ui::Following::of(page.document()).isOn() && !page.latest().isEnabled());
 
         page.enter(Qt::Key_F, u"offset = 8..9"_s);
         page.click(page.child<QPushButton>(u"log.resume"_s));
@@ -380,7 +381,7 @@ private Q_SLOTS:
         QTRY_VERIFY(countsAreOld());
 
         page.showTopic("refunds");
-        QVERIFY(!page.document().isFollowing());
+        QVERIFY(!ui::Following::of(page.document()).isOn());
         QCOMPARE(page.view().model().listing().sortColumn, -1);
         QCOMPARE(page.view().model().rowCount(), 9);
     }

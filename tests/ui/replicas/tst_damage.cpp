@@ -13,6 +13,7 @@
 #include "tests/ui/run_program.h"
 #include "tests/ui/window/painted_text.h"
 #include "ui/bytes/bytes_panel.h"
+#include "ui/document/checks.h"
 #include "ui/document/pins.h"
 #include "ui/replicas/compare_view.h"
 #include "ui/replicas/replicas_view.h"
@@ -282,7 +283,8 @@ private Q_SLOTS:
         const DrillWindow drill("j-segment-deleted");
         drill.open(u"kafka-2/orders-0"_s, u"health"_s);
         auto* canvas = drill.shown->window->findChild<ui::TimelineCanvas*>();
-        QCOMPARE(drill.shown->document().findings().at(canvas->data().marks.front().finding).id, "replica-incomplete");
+        QCOMPARE(ui::Checks::of(drill.shown->document()).findings().at(canvas->data().marks.front().finding).id,
+                 "replica-incomplete");
         QCOMPARE(canvas->data().marks.front().offset, 2020);
         QTest::mouseClick(canvas, Qt::LeftButton, {},
                           canvas->itemRect({ui::TimelineLane::Findings, 0}).value().center().toPoint());
@@ -352,13 +354,13 @@ private Q_SLOTS:
                 hold.release();
                 QTRY_VERIFY(shownUndo() != nullptr && shown.isReady());
             }
-            QVERIFY(!shown.document().verdict().problem.severity);
+            QVERIFY(!ui::Checks::of(shown.document()).verdict().problem.severity);
             QCOMPARE(copy.read(test::kTimeIndex).size() + 120, before.at("codec-lz4-0/" + test::kTimeIndex).size());
             QCOMPARE(shown.workspace().page(), u"health"_s);
             QCoreApplication::processEvents(); // actions are enabled from the event loop
             byKey ? QTest::keyClick(shown.window.get(), Qt::Key_Z, Qt::ControlModifier)
                   : QTest::mouseClick(shownUndo(), Qt::LeftButton);
-            QTRY_VERIFY(shown.document().verdict().problem.severity && shown.isReady());
+            QTRY_VERIFY(ui::Checks::of(shown.document()).verdict().problem.severity && shown.isReady());
             QCOMPARE(test::filesIn(copy.logDir()), before);
         }
     }

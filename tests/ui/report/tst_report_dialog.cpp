@@ -25,6 +25,8 @@
 #include "tests/ui/overview/topic_rows.h"
 #include "tests/ui/run_program.h"
 #include "tests/ui/window_bench.h"
+#include "ui/document/checks.h"
+#include "ui/document/jobs.h"
 #include "ui/health/health_view.h"
 #include "ui/overview/partitions_view.h"
 #include "ui/overview/step_section.h"
@@ -169,7 +171,7 @@ void TestReportDialog::chineseWhateverTheWindowSpeaks()
     QVERIFY(page.contains(u"<html lang=\"zh-CN\">"_s));
     QVERIFY(page.contains(u"batch-crc-mismatch"_s));
     // The finding's own sentence, as the catalogue has it.
-    const auto& findings = bench_->document().findings();
+    const auto& findings = Checks::of(bench_->document()).findings();
     const auto crc = std::ranges::find(findings, "batch-crc-mismatch", &core::Finding::id);
     QVERIFY(crc != findings.end());
     const QString sentence = QString::fromStdString(core::reportLanguage("zh_CN").text(crc->sentence));
@@ -367,9 +369,9 @@ void TestReportDialog::aStoppedReportLeavesNothing()
     const QString file = place(u"report.html"_s);
     bench_->window().banner()->clear();
     bench_->window().writeReport({ReportForm::Html, u"en"_s, false, file});
-    QCOMPARE(bench_->document().jobs().size(), std::size_t{1});
-    QCOMPARE(bench_->document().jobs().front()->title(), u"Writing the report"_s);
-    bench_->document().stopAll();
+    QCOMPARE(Jobs::of(bench_->document()).titled().size(), std::size_t{1});
+    QCOMPARE(Jobs::of(bench_->document()).titled().front()->title(), u"Writing the report"_s);
+    Jobs::of(bench_->document()).stopAll();
     const QString stopped = u"Cancelled: %1 was not written."_s.arg(file);
     const QString written = u"Written: %1"_s.arg(file); // it was quicker
     QTRY_VERIFY(bench_->window().banner()->text() == stopped || bench_->window().banner()->text() == written);
@@ -542,10 +544,10 @@ void TestReportDialog::findingsAreExported()
     QVERIFY(markdown.startsWith(u"# Findings in crc"_s));
     QVERIFY(markdown.contains(u"batch-crc-mismatch"_s));
     const QString csv = exported(u"findings.csv"_s);
-    QCOMPARE(csv.count(u"\r\n"_s), bench_->document().findings().size() + 1);
+    QCOMPARE(csv.count(u"\r\n"_s), Checks::of(bench_->document()).findings().size() + 1);
     QVERIFY(csv.contains(u"\"batch-crc-mismatch\",\"crc-s1-first-unclean-0\",49,\"00000000000000000049.log\",0,49,"_s));
     const QJsonArray rows = QJsonDocument::fromJson(exported(u"findings.json"_s).toUtf8())[u"findings"_s].toArray();
-    QCOMPARE(static_cast<std::size_t>(rows.size()), bench_->document().findings().size());
+    QCOMPARE(static_cast<std::size_t>(rows.size()), Checks::of(bench_->document()).findings().size());
     QVERIFY(std::ranges::any_of(rows, [](const QJsonValue& row) {
         return row[u"id"_s] == u"batch-crc-mismatch"_s && row[u"segment"_s] == 49 && row[u"filePos"_s] == 0;
     }));
@@ -574,7 +576,7 @@ void TestReportDialog::allFindingsAreCopied()
     bench_->workspace().showPage(u"health"_s);
     test::chooseInMore(bench_->window(), u"Copy All Findings"_s);
     const QString text = QGuiApplication::clipboard()->text();
-    for (const core::Finding& finding : bench_->document().findings()) {
+    for (const core::Finding& finding : Checks::of(bench_->document()).findings()) {
         QVERIFY2(text.contains(QString::fromStdString(finding.id)), qPrintable(text));
     }
 }

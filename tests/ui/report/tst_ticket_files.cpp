@@ -16,6 +16,7 @@
 #include "tests/ui/run_program.h"
 #include "ui/chart/density_plot.h"
 #include "ui/document/demo.h"
+#include "ui/document/jobs.h"
 #include "ui/document/selected_unit.h"
 #include "ui/document/stored_settings.h"
 #include "ui/pins/pinning.h"
@@ -454,7 +455,7 @@ private Q_SLOTS:
             entry->trigger();
             const std::unique_ptr<QFileDialog> dialog(shown.workspace().findChild<QFileDialog*>());
             emit dialog->fileSelected(file);
-            QTRY_VERIFY(shown.document().jobs().empty());
+            QTRY_VERIFY(ui::Jobs::of(shown.document()).titled().empty());
         };
         save(menu.actions().back(), folder.filePath(u"batch"_s));
         const test::ByteVector saved = test::readFile(folder.filePath(u"batch"_s).toStdString());

@@ -14,6 +14,7 @@
 #include "tests/support/fixtures.h"
 #include "tests/support/paths.h"
 #include "tests/ui/more_menu.h"
+#include "ui/document/checks.h"
 #include "ui/startup/startup_actions.h"
 #include "ui/startup/startup_log.h"
 #include "ui/startup/startup_side.h"
@@ -189,7 +190,7 @@ void TestStartupView::tornTailIsTheBrokersWork()
     Bench bench("torn-30-unclean");
     std::ofstream(bench.logDir().toStdString() + "/replication-offset-checkpoint") << "0\n1\ntorn-30-unclean 0 147\n";
     bench.open();
-    const StartWords words = wordStart(bench.document().verdict().startup);
+    const StartWords words = wordStart(Checks::of(bench.document()).verdict().startup);
     QCOMPARE(words.headline, u"This log will load"_s);
     QCOMPARE(words.look, Look::Ok);
     QVERIFY(words.details.value(0).contains(u"147"_s) && words.details.value(0).contains(u"2,513"_s));
@@ -202,7 +203,7 @@ void TestStartupView::refusalShowsTheStartAfterIt()
     const Bench bench("zeros-18-clean");
     QVERIFY(bench.json["broker"].get<std::string>() == "start aborted");
     QVERIFY(bench.json["secondStart"]["broker"].get<std::string>() == "started");
-    const StartWords words = wordStart(bench.document().verdict().startup);
+    const StartWords words = wordStart(Checks::of(bench.document()).verdict().startup);
     QCOMPARE(words.headline, u"The broker will not start"_s);
     QCOMPARE(words.look, Look::Block);
     const auto stop = bench.rowOf(core::StartOp::AbortStart);
@@ -234,7 +235,7 @@ void TestStartupView::offline()
 {
     const Bench bench("lepoch-text-unclean");
     QVERIFY(bench.json["broker"].get<std::string>() == "log dir offline");
-    const StartWords words = wordStart(bench.document().verdict().startup);
+    const StartWords words = wordStart(Checks::of(bench.document()).verdict().startup);
     QCOMPARE(words.headline, u"The log directory will go offline"_s);
     QVERIFY(bench.rowOf(core::StartOp::DirOffline));
 }
@@ -244,7 +245,7 @@ void TestStartupView::cleanStartDoesNotNotice()
     const Bench bench("crc-active-last-clean");
     QCOMPARE(bench.json["result"]["logEndOffset"].get<int>(), 181); // the damaged batch is still there
     QVERIFY(bench.starts().foundClean());
-    const StartWords words = wordStart(bench.document().verdict().startup);
+    const StartWords words = wordStart(Checks::of(bench.document()).verdict().startup);
     QCOMPARE(words.headline, u"This log will load, but can give wrong results"_s);
     QCOMPARE(words.look, Look::Wrong);
     // The same files without the marker: the batch, offsets 177 to 180, is cut off.
@@ -433,7 +434,7 @@ void TestStartupView::directoryAsItWillBe()
         QCOMPARE(segments[i].base.value, bench.json["result"]["segments"][i][0].get<std::int64_t>());
         QCOMPARE(segments[i].log.size, bench.json["result"]["segments"][i][1].get<std::uint64_t>());
     }
-    for (const core::Finding& finding : after.findings()) {
+    for (const core::Finding& finding : ui::Checks::of(after).findings()) {
         // What was lost stays lost.
         const bool isTold = finding.id == "ck-hw-beyond-leo" || finding.id == "seg-active-missing";
         QVERIFY2(isTold || finding.severity != core::Severity::Loss, finding.id.c_str());
@@ -451,7 +452,7 @@ void TestStartupView::nothingToChange()
     const Bench bench("base-plain-clean");
     bench.settle();
     QVERIFY(bench.starts().foundClean());
-    const StartWords words = wordStart(bench.document().verdict().startup);
+    const StartWords words = wordStart(Checks::of(bench.document()).verdict().startup);
     QCOMPARE(words.headline, u"This log will load"_s);
     QCOMPARE(words.details, QStringList{u"No data is lost."_s});
     QCOMPARE(bench.view->side().matrix().matrix().chosen().data().toString(), u"starts"_s);

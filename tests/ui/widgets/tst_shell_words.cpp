@@ -7,6 +7,7 @@
 #include "core/io/syscalls.h"
 #include "ui/widgets/field_text.h"
 #include "ui/widgets/language.h"
+#include "ui/widgets/time_zones.h"
 #include "ui/widgets/words.h"
 
 using namespace ui;
@@ -16,7 +17,7 @@ class TestShellWords : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase();
-    void init() { setLocalZone(false); }
+    void init() { setShownZone({}); }
     void placeholdersAreFilledOnce();
     void countsChooseTheForm();
     void hugeCountsKeepTheirDigits();
@@ -25,7 +26,7 @@ private Q_SLOTS:
     void sizes();
     void times_data();
     void times();
-    void timesInTheLocalZone();
+    void timesInAnotherZone();
     void durations_data();
     void durations();
     void chineseSentence();
@@ -119,16 +120,16 @@ void TestShellWords::times()
     QCOMPARE(zoneName(), u"UTC"_s);
 }
 
-void TestShellWords::timesInTheLocalZone()
+void TestShellWords::timesInAnotherZone()
 {
-    const QByteArray before = qgetenv("TZ");
-    qputenv("TZ", "Asia/Shanghai");
-    tzset();
-    setLocalZone(true);
-    QCOMPARE(formatTime(1'700'000'000'123), u"2023-11-15 06:13:20.123"_s);
-    QVERIFY(zoneName() != u"UTC"_s);
-    qputenv("TZ", before);
-    tzset();
+    // The expected times are those of `TZ=America/New_York date -d @1700000000`.
+    setShownZone(zoneNamed(u"America/New_York"_s));
+    QCOMPARE(formatTime(1'700'000'000'123), u"2023-11-14 17:13:20.123"_s);
+    QCOMPARE(formatTime(1'690'000'000'000), u"2023-07-22 00:26:40.000"_s); // daylight saving time
+    QCOMPARE(formatTime(2'540'000'000'000), u"2050-06-27 23:33:20.000"_s); // by the zone's rule, not its list
+    QCOMPARE(zoneName(), u"America/New_York"_s);
+
+    QVERIFY(zoneNamed(u"Mars/Olympus"_s).isUtc());
 }
 
 void TestShellWords::durations_data()

@@ -31,6 +31,8 @@
 #include "tests/ui/window_bench.h"
 #include "ui/analysis/sheet_table.h"
 #include "ui/analysis/sheet_view.h"
+#include "ui/document/checks.h"
+#include "ui/document/jobs.h"
 #include "ui/document/recent.h"
 #include "ui/document/scope_records.h"
 #include "ui/health/health_view.h"
@@ -208,7 +210,7 @@ class TestCaseWindow : public QObject {
         QTRY_VERIFY(window().findChild<QMessageBox*>(question) != nullptr);
         QTest::keyClick(window().findChild<QMessageBox*>(question), Qt::Key_Return);
         QApplication::setActiveWindow(&window());
-        QTRY_VERIFY_WITH_TIMEOUT(!bench_->document().isWriting(), 20'000);
+        QTRY_VERIFY_WITH_TIMEOUT(!ui::Jobs::of(bench_->document()).isWriting(), 20'000);
         settle();
     }
 
@@ -315,12 +317,12 @@ private Q_SLOTS:
         open(bench_->demo());
         QCOMPARE(window().overview()->answer().problems().rows().size(), 2U);
         QCOMPARE(window().findChildren<QWidget*>(u"overview.steps"_s).size(), 1);
-        const core::Step stop = bench_->document().assessment()->steps.at(0);
+        const core::Step stop = ui::Checks::of(bench_->document()).assessment()->steps.at(0);
         QVERIFY(stop.kind == core::StepSpec::Stop);
         QCOMPARE(texts().filter(ui::localized(stop.inHeading)).size(), 1);
         for (const int number : {0, 1}) {
             const std::vector<const core::Step*> steps =
-                core::repairSteps(*bench_->document().assessment(), core::isProblem);
+                core::repairSteps(*ui::Checks::of(bench_->document()).assessment(), core::isProblem);
             QCOMPARE(steps.size(), 2U);
             const core::Step& step = *steps[static_cast<std::size_t>(number)];
             test::chooseInMore(window(), u"Plan Only: "_s + ui::localized(step.text).left(20));
@@ -355,7 +357,8 @@ private Q_SLOTS:
         const test::Files before = test::filesIn(copy.toStdString());
         acceptLoss();
         execute();
-        QTRY_VERIFY(bench_->document().isAssessed() && !bench_->document().verdict().problem.severity);
+        QTRY_VERIFY(ui::Checks::of(bench_->document()).isAssessed() &&
+                    !ui::Checks::of(bench_->document()).verdict().problem.severity);
         QVERIFY(test::filesIn(copy.toStdString()) == before);
     }
 
@@ -368,7 +371,7 @@ private Q_SLOTS:
             QVERIFY(dir.remove(file));
         }
         open(dir.path());
-        QVERIFY(bench_->document().assessment()->accounts.at(0).account.at({8000})->inferred);
+        QVERIFY(ui::Checks::of(bench_->document()).assessment()->accounts.at(0).account.at({8000})->inferred);
         click(u"verdict.primary"_s);
         QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
         QVERIFY(readyPlan()->facts().planned.balance->fetchCommand.starts_with("scp "));
@@ -484,7 +487,7 @@ private Q_SLOTS:
         open(bench_->orders());
         QCOMPARE(work(), (QList<std::size_t>{1, 2})); // the check, and the rehearsal on its overlay
         click(u"verdict.primary"_s);
-        QTRY_VERIFY(window().isLoaded() && !bench_->document().verdict().problem.severity);
+        QTRY_VERIFY(window().isLoaded() && !ui::Checks::of(bench_->document()).verdict().problem.severity);
         // The plan on its overlay, the rebuilt segment for the follow-up, and the files as they are now.
         QCOMPARE(work(), (QList<std::size_t>{1, 3}));
         QVERIFY(texts().contains(u"Files changed"_s) && !texts().contains(u"Read-only"_s));
@@ -500,10 +503,10 @@ private Q_SLOTS:
         settle();
         clickTab(u"health"_s);
         click(u"verdict.primary"_s);
-        QTRY_VERIFY(window().isLoaded() && !bench_->document().verdict().problem.severity);
+        QTRY_VERIFY(window().isLoaded() && !ui::Checks::of(bench_->document()).verdict().problem.severity);
         settle();
 
-        const std::vector<ui::CaseProblem> problems = bench_->document().caseProblems();
+        const std::vector<ui::CaseProblem> problems = ui::Checks::of(bench_->document()).caseProblems();
         QCOMPARE(problems.size(), std::size_t{1});
         QCOMPARE(problems.front().holds.state(), core::StartState::Unsafe);
         QVERIFY(problems.front().partitions.contains("prod.iot.live-gps-0"));
@@ -601,7 +604,7 @@ private Q_SLOTS:
             }
             window().explain(
                 u"WARN Found a corrupted index file corresponding to log file /data/orders-0/00000000000000000000.log"_s);
-            QTRY_VERIFY(bench_->document().jobs().empty() && bench_->document().hasSettings());
+            QTRY_VERIFY(ui::Jobs::of(bench_->document()).titled().empty() && bench_->document().hasSettings());
             QVERIFY(ui::reportOf(ui::reportSourceOf(bench_->document(), {}), {}));
         }
         QCOMPARE(core::casesOpened.load(), 0U);
@@ -610,12 +613,12 @@ private Q_SLOTS:
     void aReplicaShowsItsPartOfTheCase()
     {
         open(cluster());
-        const core::CaseIncident incident = bench_->document().assessment()->incidents.front();
+        const core::CaseIncident incident = ui::Checks::of(bench_->document()).assessment()->incidents.front();
         core::assessmentsMade = 0;
         for (const QString& replica : {u"kafka-1/orders-0"_s, u"kafka-2/orders-0"_s}) {
             bench_->document().openPartition(replica);
             settle();
-            QCOMPARE(bench_->document().findings().back().dir, "orders-0");
+            QCOMPARE(ui::Checks::of(bench_->document()).findings().back().dir, "orders-0");
             for (const QString& page : {u"health"_s, u"startup"_s}) {
                 clickTab(page);
                 QVERIFY(texts().contains(ui::localized(incident.title)));
@@ -624,7 +627,7 @@ private Q_SLOTS:
         }
         bench_->document().openPartition(u"kafka-3/payments-1"_s);
         settle();
-        QCOMPARE(bench_->document().verdict().problem.rating, core::Rating::Healthy);
+        QCOMPARE(ui::Checks::of(bench_->document()).verdict().problem.rating, core::Rating::Healthy);
         QCOMPARE(bench_->program().recent().entries().front().problem->rating, core::Rating::Loss);
         key(Qt::Key_0, Qt::ControlModifier);
         QCOMPARE(core::assessmentsMade.load(), 0U);
@@ -636,8 +639,8 @@ private Q_SLOTS:
     {
         open(cluster());
         const auto said = [this] {
-            QStringList all{ui::localized(bench_->document().verdict().startup.headline)};
-            for (const core::Finding& each : bench_->document().findings()) {
+            QStringList all{ui::localized(ui::Checks::of(bench_->document()).verdict().startup.headline)};
+            for (const core::Finding& each : ui::Checks::of(bench_->document()).findings()) {
                 all << QString::fromStdString(core::joinPath(each.dir, each.file)) + ui::localized(each.sentence);
             }
             return all;
@@ -645,11 +648,11 @@ private Q_SLOTS:
         for (const QString& replica : {u"kafka-1/orders-0"_s, u"kafka-3/orders-0"_s, u"kafka-2/payments-1"_s}) {
             bench_->document().openPartition(replica);
             settle();
-            QVERIFY(bench_->document().usesCaseAssessment());
+            QVERIFY(ui::Checks::of(bench_->document()).usesCaseAssessment());
             const QStringList part = said();
-            bench_->document().check();
+            ui::Checks::of(bench_->document()).start();
             settle();
-            QVERIFY(!bench_->document().usesCaseAssessment());
+            QVERIFY(!ui::Checks::of(bench_->document()).usesCaseAssessment());
             QCOMPARE(part, said());
         }
     }
@@ -706,7 +709,7 @@ private Q_SLOTS:
     {
         open(bench_->orders());
         click(u"verdict.primary"_s);
-        QTRY_VERIFY(window().isLoaded() && !bench_->document().verdict().problem.severity);
+        QTRY_VERIFY(window().isLoaded() && !ui::Checks::of(bench_->document()).verdict().problem.severity);
         flipBit(bench_->orders() + u"/00000000000000001700.index"_s, 7);
         open(bench_->orders());
         key(Qt::Key_Z, Qt::ControlModifier);
@@ -723,7 +726,8 @@ private Q_SLOTS:
                         test::ByteVector(4, std::byte{'x'}));
         open(cluster());
         QCOMPARE(texts().filter(u"Click <b>Plan repair</b>"_s).size(), 2); // the first plan only restores the records
-        const core::Step& last = *core::repairSteps(*bench_->document().assessment(), core::isProblem).back();
+        const core::Step& last =
+            *core::repairSteps(*ui::Checks::of(bench_->document()).assessment(), core::isProblem).back();
         test::chooseInMore(window(), u"Plan Only: "_s + ui::localized(last.text).left(20));
         QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
         QCOMPARE(std::ranges::count(readyPlan()->plan()->steps, "kafka-2/replication-offset-checkpoint",
@@ -746,7 +750,7 @@ private Q_SLOTS:
         }
         open(cluster());
         ui::Document& document = bench_->document();
-        const auto checked = document.caseAssessment();
+        const auto checked = ui::Checks::of(document).caseAssessment();
         ui::DocumentProbe::setCaseAssessment(document, nullptr); // as while it runs
         choose(u"topic"_s, u"orders"_s);
         key(Qt::Key_2, Qt::ControlModifier);
@@ -780,7 +784,7 @@ private Q_SLOTS:
         selection.select(page->model().at(1).selection);
         emit ui::ScopeRecords::of(bench_->document()).replicasChanged();
         selection.select(later);
-        QTRY_VERIFY(bench_->document().jobs().empty() && window().isLoaded());
+        QTRY_VERIFY(ui::Jobs::of(bench_->document()).titled().empty() && window().isLoaded());
         QVERIFY(selection.current() == later);
     }
 
@@ -908,7 +912,7 @@ private Q_SLOTS:
         QTRY_VERIFY(shows(u"old_copy"_s) && shows(u"FATAL"_s));
         const ui::ProblemList& problems = window().overview()->answer().problems();
         QVERIFY(problems.rows().size() >= 2);
-        const QString proof = ui::localized(bench_->document().assessment()->incidents.at(1).why.at(0));
+        const QString proof = ui::localized(ui::Checks::of(bench_->document()).assessment()->incidents.at(1).why.at(0));
         QVERIFY(!shows(proof));
         problems.table().setFocus();
         key(Qt::Key_Down);
@@ -918,7 +922,7 @@ private Q_SLOTS:
     void theBreadcrumbNarrowsAndBackRetraces()
     {
         open(cluster());
-        const auto checked = bench_->document().assessment();
+        const auto checked = ui::Checks::of(bench_->document()).assessment();
         choose(u"broker"_s, u"Broker 3"_s);
         QCOMPARE(list().model().states()->brokers().at(0).name, u"Broker 3"_s);
         QCOMPARE(list().model().cellColumns(), 0);
@@ -939,7 +943,7 @@ private Q_SLOTS:
         QCOMPARE(bench_->document().scope().topic, std::string());
         click(u"verdict.incidents"_s);
         QVERIFY(bench_->document().scope() == ui::Scope{} && shows(u"DATA LOSS"_s));
-        QVERIFY(bench_->document().assessment() == checked); // nothing was checked again
+        QVERIFY(ui::Checks::of(bench_->document()).assessment() == checked); // nothing was checked again
     }
 
     void theCellsAndTheIncidentOpenReplicas()

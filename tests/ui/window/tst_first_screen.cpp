@@ -9,6 +9,7 @@
 #include "tests/support/sample.h"
 #include "tests/ui/window/clipped_text.h"
 #include "tests/ui/window_bench.h"
+#include "ui/document/checks.h"
 #include "ui/health/health_view.h"
 #include "ui/widgets/banner.h"
 #include "ui/widgets/words.h"
@@ -174,7 +175,7 @@ private Q_SLOTS:
         bench.open(path);
 
         // The verdict and the repair of a crash are shown once the user has said that the broker crashed.
-        if (bench.document().assessment()->question != nullptr) {
+        if (ui::Checks::of(bench.document()).assessment()->question != nullptr) {
             auto* const crashed = bench.window().findChild<QPushButton*>(u"verdict.crashed"_s);
             QVERIFY(crashed->isVisible() && !bench.window().verdictBar()->primaryButton()->isVisible());
             QTest::mouseClick(crashed, Qt::LeftButton);
@@ -184,7 +185,7 @@ private Q_SLOTS:
 
         const ui::BarWords& bar = bench.window().verdictBar()->words();
         ui::Look worst = ui::Look::Ok;
-        for (const core::Finding& finding : bench.document().findings()) {
+        for (const core::Finding& finding : ui::Checks::of(bench.document()).findings()) {
             if (!core::isProblem(finding)) {
                 continue;
             }
@@ -200,7 +201,7 @@ private Q_SLOTS:
             QVERIFY(bar.look >= ui::Look::Ok || bar.look == bar.start.look);
             return;
         }
-        const core::Assessment& checked = *bench.document().assessment();
+        const core::Assessment& checked = *ui::Checks::of(bench.document()).assessment();
         QCOMPARE(bar.look, worstPresentLookOf(checked).value_or(worst));
         const core::Finding* const shown = bench.window().findChild<ui::HealthView*>()->chosenFinding();
         QVERIFY(shown != nullptr);

@@ -12,6 +12,8 @@
 #include "tests/ui/plan/plan_reading.h"
 #include "tests/ui/window/clipped_text.h"
 #include "tests/ui/window_bench.h"
+#include "ui/document/checks.h"
+#include "ui/document/jobs.h"
 #include "ui/health/place_picture.h"
 #include "ui/plan/plan_view.h"
 #include "ui/records/log_view.h"
@@ -32,7 +34,10 @@ public:
     {
         int quiet = 0; // painting asks for more rows
         QVERIFY(QTest::qWaitFor(
-            [&] { return (quiet = window().isLoaded() && document().jobs().empty() ? quiet + 1 : 0) > 3; }, 60'000));
+            [&] {
+                return (quiet = window().isLoaded() && ui::Jobs::of(document()).titled().empty() ? quiet + 1 : 0) > 3;
+            },
+            60'000));
     }
 
     /// Null if none is visible.
@@ -242,7 +247,7 @@ private Q_SLOTS:
         const QList<QAbstractButton*> answers = question->buttons();
         (*std::ranges::find(answers, u"Undo"_s, &QAbstractButton::text))->click();
         w.idle();
-        QVERIFY(w.document().verdict().problem.severity && w.shown(u"followUp"_s) == nullptr);
+        QVERIFY(ui::Checks::of(w.document()).verdict().problem.severity && w.shown(u"followUp"_s) == nullptr);
 
         w.click(u"verdict.primary"_s);
         const QStringList files = namesAndTimesBelow(w.demo());

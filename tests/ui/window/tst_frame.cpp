@@ -9,6 +9,7 @@
 #include "tests/support/bytes.h"
 #include "tests/ui/more_menu.h"
 #include "tests/ui/window_bench.h"
+#include "ui/document/checks.h"
 #include "ui/lesson/lesson_view.h"
 #include "ui/widgets/banner.h"
 #include "ui/window/go_field.h"
@@ -235,7 +236,7 @@ private Q_SLOTS:
         for (const QString& dir : {u"orders-0"_s, u"prices-0"_s}) {
             bench.document().openPartition(dir);
             bench.settle();
-            const core::CaseIncident& problem = bench.document().assessment()->incidents.at(0);
+            const core::CaseIncident& problem = ui::Checks::of(bench.document()).assessment()->incidents.at(0);
             QVERIFY(!problem.steps.empty());
             for (const core::Step& step : problem.steps) {
                 QCOMPARE(step.incidents, std::vector<std::size_t>{0});

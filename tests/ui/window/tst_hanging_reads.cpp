@@ -7,6 +7,8 @@
 #include "core/diagnosis/check_partition/check_cache.h"
 #include "tests/ui/window/hanging_folder.h"
 #include "tests/ui/window_bench.h"
+#include "ui/document/checks.h"
+#include "ui/document/jobs.h"
 #include "ui/records/log_view.h"
 #include "ui/report/report_work.h"
 #include "ui/window/status_line.h"
@@ -50,14 +52,14 @@ private Q_SLOTS:
             cancelled += !result && result.error().code == core::Errc::Cancelled ? 1 : 0;
         };
         for (int i = 0; i < jobs; ++i) {
-            bench.document().run<core::FileContent>(this, QString::number(i), u"Reading"_s, read, count);
+            ui::Jobs::of(bench.document()).run<core::FileContent>(this, QString::number(i), u"Reading"_s, read, count);
         }
         QTRY_VERIFY(hanging.reads() >= jobs);
         hanging.passLaterReads();
 
         bench.document().openPartition(u"prices-0"_s);
         QTRY_COMPARE(cancelled, jobs);
-        QTRY_VERIFY(bench.window().isLoaded() && bench.document().jobs().empty());
+        QTRY_VERIFY(bench.window().isLoaded() && ui::Jobs::of(bench.document()).titled().empty());
         QCOMPARE(bench.document().title(), u"prices-0"_s);
     }
 
@@ -74,7 +76,7 @@ private Q_SLOTS:
         };
         const auto check = [&bench] {
             bench.document().checkCache()->clear();
-            bench.document().check();
+            ui::Checks::of(bench.document()).start();
         };
         const auto advice = [&bench] { return bench.window().verdictBar()->words().adviceText; };
 
@@ -85,7 +87,7 @@ private Q_SLOTS:
         bench.window().verdictBar()->primaryButton()->click();
         bench.workspace().showPage(u"log"_s);
         bench.settle();
-        QVERIFY(bench.document().verdict().complete && !bench.document().scanReach());
+        QVERIFY(ui::Checks::of(bench.document()).verdict().complete && !ui::Checks::of(bench.document()).scanReach());
 
         stop([&bench] { bench.workspace().pages().filterLog(u"refund"_s); });
         QTRY_COMPARE(bench.window().statusLine()->depthText(), u"Search stopped"_s);

@@ -97,12 +97,13 @@ private Q_SLOTS:
         compareMerge(path, check, backups);
 
         const test::ShownWindow shown(path, backups);
-        QTRY_VERIFY_WITH_TIMEOUT(shown.isReady() && shown.document().isAssessed(), 120'000);
-        const ui::SharedAssessment whole = shown.document().caseAssessment();
-        const core::Assessment& inWindow = whole != nullptr ? *whole : *shown.document().assessment();
+        QTRY_VERIFY_WITH_TIMEOUT(shown.isReady() && ui::Checks::of(shown.document()).isAssessed(), 120'000);
+        const ui::SharedAssessment whole = ui::Checks::of(shown.document()).caseAssessment();
+        const core::Assessment& inWindow = whole != nullptr ? *whole : *ui::Checks::of(shown.document()).assessment();
         QCOMPARE(openingWordsOf(core::english(core::leadOf(inWindow).headline.text.whole())), lead);
     }
 };
 
 QTEST_MAIN(TestOneLead)
 #include "tst_one_lead.moc"
+#include "ui/document/checks.h"

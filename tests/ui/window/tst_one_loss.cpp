@@ -17,6 +17,7 @@
 #include "tests/support/paths.h"
 #include "tests/support/sample.h"
 #include "tests/support/shown_window.h"
+#include "ui/document/checks.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/window/verdict_bar.h"
 
@@ -213,12 +214,12 @@ class TestOneLoss : public QObject {
     static void compareBanner(const std::string& path, const std::string& backups)
     {
         const test::ShownWindow shown(path, backups);
-        QTRY_VERIFY_WITH_TIMEOUT(shown.isReady() && shown.document().isAssessed(), 120'000);
+        QTRY_VERIFY_WITH_TIMEOUT(shown.isReady() && ui::Checks::of(shown.document()).isAssessed(), 120'000);
         const Json loss = lossOfCheck(path, backups);
 
         // While it is unknown whether the broker crashed, the loss is what one answer to that question means.
         const ui::BarWords& words = shown.window->verdictBar()->words();
-        const auto assessment = shown.document().assessment();
+        const auto assessment = ui::Checks::of(shown.document()).assessment();
         const bool asksForSource = assessment->question != nullptr;
         // A worse problem that loses records with either answer has the headline, and the question has no figure.
         if (asksForSource && !assessment->question->decidesLoss && assessment->question->incident > 0) {
@@ -354,7 +355,7 @@ private Q_SLOTS:
         const test::CliRun check = runCli({"check", copy.path, "--backup", backupsOf(copy)});
         QVERIFY2(check.exitCode == 0 && namesCount(check.out, 1667), check.out.c_str());
         const test::ShownWindow shown(copy.path, backupsOf(copy));
-        QTRY_VERIFY(shown.isReady() && shown.document().isAssessed());
+        QTRY_VERIFY(shown.isReady() && ui::Checks::of(shown.document()).isAssessed());
         QVERIFY2(namesCount(bannerOf(shown), 1667), bannerOf(shown).c_str());
     }
 

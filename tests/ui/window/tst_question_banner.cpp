@@ -6,6 +6,7 @@
 
 #include "tests/ui/more_menu.h"
 #include "tests/ui/window_bench.h"
+#include "ui/document/checks.h"
 #include "ui/plan/plan_view.h"
 #include "ui/window/verdict_bar.h"
 
@@ -30,7 +31,7 @@ class TestQuestionBanner : public QObject {
         bench_.settle();
     }
 
-    bool hasProblem() { return bench_.document().verdict().problem.severity.has_value(); }
+    bool hasProblem() { return ui::Checks::of(bench_.document()).verdict().problem.severity.has_value(); }
 
 private Q_SLOTS:
     void eitherAnswerSettlesTheQuestion()
@@ -48,7 +49,7 @@ private Q_SLOTS:
             QCoreApplication::processEvents();
             bench_.settle();
             click(u"verdict.crashed"_s);
-            QVERIFY(hasProblem() && !bench_.document().assessment()->incidents.front().asksForSource());
+            QVERIFY(hasProblem() && !ui::Checks::of(bench_.document()).assessment()->incidents.front().asksForSource());
         }
     }
 

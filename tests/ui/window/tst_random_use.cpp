@@ -20,6 +20,7 @@
 
 #include "tests/support/sample.h"
 #include "tests/ui/window_bench.h"
+#include "ui/document/jobs.h"
 #include "ui/replicas/compare_view.h"
 
 using namespace Qt::StringLiterals;
@@ -232,7 +233,7 @@ private:
         ui::Workspace* const workspace = window_->workspace();
         if (blocker() != nullptr) {
             blocker()->close();
-        } else if (workspace != nullptr && (workspace->document().isWriting() ||
+        } else if (workspace != nullptr && (ui::Jobs::of(workspace->document()).isWriting() ||
                                             workspace->document().stage() == ui::Document::Stage::Opening)) {
             return;
         } else if (std::exchange(stopOpened_, stepsLeft_) != stepsLeft_ || workspace == nullptr) {

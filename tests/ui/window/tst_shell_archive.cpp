@@ -13,7 +13,9 @@
 #include "tests/support/bytes.h"
 #include "tests/support/fixtures.h"
 #include "tests/ui/window_bench.h"
+#include "ui/document/checks.h"
 #include "ui/document/extract.h"
+#include "ui/document/jobs.h"
 #include "ui/document/recent.h"
 #include "ui/widgets/banner.h"
 #include "ui/window/status_line.h"
@@ -86,12 +88,12 @@ void TestShellArchive::aPartitionSaysWhereItIs()
     QTRY_VERIFY(banner.mapTo(&window(), banner.rect().bottomLeft()).y() < window().centralWidget()->y());
     QCOMPARE(document().placePath(), path + u"/case/orders-0"_s);
     QCOMPARE(document().partition()->segments.size(), std::size_t{2});
-    QCOMPARE(document().assessment()->scanned.records, std::uint64_t{100});
+    QCOMPARE(ui::Checks::of(document()).assessment()->scanned.records, std::uint64_t{100});
     QCOMPARE(bench_->program().recent().entries().constFirst().path, path);
     document().reload();
     bench_->settle();
     QCOMPARE(window().windowTitle(), u"orders-0 in case-20871.tar.gz – Seglens"_s);
-    QCOMPARE(document().assessment()->scanned.records, std::uint64_t{100});
+    QCOMPARE(ui::Checks::of(document()).assessment()->scanned.records, std::uint64_t{100});
 }
 
 void TestShellArchive::partitionsOfALogDirAreWalked()
@@ -156,7 +158,7 @@ void TestShellArchive::aRepairedExtractionIsNoAllClear()
     window().findChild<QPushButton*>(u"indexes.rebuild"_s)->click();
     QTRY_VERIFY_WITH_TIMEOUT(document().hasWritten() && window().isLoaded(), 90'000);
 
-    QVERIFY(!document().verdict().problem.severity);
+    QVERIFY(!ui::Checks::of(document()).verdict().problem.severity);
     QCOMPARE(window().verdictBar()->words().look, ui::Look::Slow);
     QVERIFY(window().verdictBar()->words().headline.startsWith(u"Only a copy was repaired."));
 
@@ -253,8 +255,8 @@ void TestShellArchive::unpackingCanBeStopped()
     files["data/zeros"].resize(std::size_t{300} << 20);
     const QString path = write("long.tar.gz", files);
     ui::Document document(path);
-    QCOMPARE(document.jobs().size(), std::size_t{1});
-    document.stopAll();
+    QCOMPARE(ui::Jobs::of(document).titled().size(), std::size_t{1});
+    ui::Jobs::of(document).stopAll();
     QTRY_COMPARE(document.stage(), ui::Document::Stage::Failed);
     QVERIFY2(document.failure().contains(u"was cancelled"_s), qPrintable(document.failure()));
 }

@@ -3,6 +3,7 @@
 #include "tests/support/fixtures.h"
 #include "tests/ui/overview/topic_rows.h"
 #include "tests/ui/window_bench.h"
+#include "ui/document/checks.h"
 #include "ui/overview/partitions_view.h"
 #include "ui/widgets/banner.h"
 #include "ui/window/verdict_bar.h"
@@ -29,7 +30,7 @@ private Q_SLOTS:
         bench.document().openPartition(u"broker-2/orders-0"_s);
         bench.settle();
         QVERIFY(bench.document().partition()->highWatermark == core::Offset{26});
-        QCOMPARE(bench.document().verdict().problem.id, "replica-behind");
+        QCOMPARE(ui::Checks::of(bench.document()).verdict().problem.id, "replica-behind");
         bench.document().goUp();
         bench.settle();
         QCOMPARE(bench.document().glance().partitionDirs.size(), std::size_t{3});
@@ -50,11 +51,11 @@ private Q_SLOTS:
         bench.open(logs);
         bench.document().openPartition(u"data1/broken-0"_s);
         bench.settle();
-        QCOMPARE(bench.document().verdict().problem.id, "txn-open-hanging");
-        QCOMPARE(bench.document().verdict().problem.rating, core::Rating::Degraded);
+        QCOMPARE(ui::Checks::of(bench.document()).verdict().problem.id, "txn-open-hanging");
+        QCOMPARE(ui::Checks::of(bench.document()).verdict().problem.rating, core::Rating::Degraded);
 
         bench.open(logs + u"/data1/broken-0"_s);
-        const std::string unchecked = core::english(bench.document().verdict().notChecked.back());
+        const std::string unchecked = core::english(ui::Checks::of(bench.document()).verdict().notChecked.back());
         QVERIFY2(unchecked.find("hanging") != std::string::npos, unchecked.c_str());
     }
 
@@ -81,8 +82,8 @@ private Q_SLOTS:
         QVERIFY(invoice.open(QIODevice::WriteOnly) && invoice.write("%PDF-1.7\n") > 0 && invoice.flush());
         bench.open(downloads.filePath(name));
         QCOMPARE(bench.document().partition()->files.size(), std::size_t{1});
-        QVERIFY(!bench.document().verdict().problem.severity);
-        QVERIFY(bench.document().verdict().action.advice != core::Advice::RepairFirst);
+        QVERIFY(!ui::Checks::of(bench.document()).verdict().problem.severity);
+        QVERIFY(ui::Checks::of(bench.document()).verdict().action.advice != core::Advice::RepairFirst);
         bench.open(downloads.filePath(u"invoice.pdf"_s));
         QVERIFY(bench.document().failure().contains(u"not a Kafka file"_s));
     }

@@ -9,6 +9,7 @@
 
 #include "tests/support/fixtures.h"
 #include "tests/support/paths.h"
+#include "ui/document/jobs.h"
 #include "ui/document/recent.h"
 #include "ui/files/files_model.h"
 #include "ui/jobs/job_list.h"
@@ -150,13 +151,13 @@ void TestShellModels::jobs()
     Document document(demo());
     settle(document);
     QTRY_VERIFY_WITH_TIMEOUT(document.findChildren<ui::JobHandle*>().isEmpty(), 20'000); // the check goes on after the first answer
-    ui::JobsPanel panel(document.jobList(), &document, nullptr);
+    ui::JobsPanel panel(Jobs::of(document).list(), &document, nullptr);
     panel.show();
     auto& list = *panel.findChild<QTreeView*>();
     const QAbstractItemModel& model = *list.model();
     panel.findChild<QPushButton*>(u"jobs.clear"_s)->click(); // on a slow machine, the check is listed
     QCOMPARE(model.rowCount(), 0);
-    document.run<int>(
+    Jobs::of(document).run<int>(
         this, u"slot"_s, u"Waiting"_s,
         [](const core::RunContext& context) -> core::Result<int> {
             while (!context.stopRequested()) {
@@ -165,7 +166,7 @@ void TestShellModels::jobs()
             return core::Error{core::Errc::Cancelled, "stopped"};
         },
         [](const core::Result<int>&) {});
-    document.run<int>(
+    Jobs::of(document).run<int>(
         this, u"quiet"_s, QString(), [](const core::RunContext&) -> core::Result<int> { return 1; },
         [](const core::Result<int>&) {});
     QCOMPARE(model.rowCount(), 0); // work is not listed before half a second has passed
@@ -176,7 +177,7 @@ void TestShellModels::jobs()
     QVERIFY(waiting().isValid()); // what runs stays
     QTest::mouseClick(panel.findChild<QPushButton*>(u"jobs.stop"_s), Qt::LeftButton);
     QTRY_VERIFY(waiting().siblingAtColumn(2).data().toString().startsWith(u"Stopped after"_s));
-    QTRY_COMPARE(document.jobList().runningCount(), 0);
+    QTRY_COMPARE(Jobs::of(document).list().runningCount(), 0);
     QTest::mouseClick(panel.findChild<QPushButton*>(u"jobs.clear"_s), Qt::LeftButton);
     QCOMPARE(model.rowCount(), 0);
 }
@@ -195,14 +196,14 @@ void TestShellModels::aJobShowsItsRealEnd()
             }
             return result;
         };
-        document.run<int>(this, slot, title, work, [](const core::Result<int>&) {});
+        Jobs::of(document).run<int>(this, slot, title, work, [](const core::Result<int>&) {});
     };
     start(u"count"_s, {}, 1);
     start(u"a"_s, u"Failing"_s, core::Error{core::Errc::Io, "no disk"});
     start(u"b"_s, u"Partial"_s, 1);
-    const ui::JobList& list = document.jobList();
+    const ui::JobList& list = Jobs::of(document).list();
     QTRY_COMPARE(list.runningCount(), 3);
-    document.stop(this, u"b"_s);
+    Jobs::of(document).stop(this, u"b"_s);
     *mayEnd = true;
     QTRY_COMPARE(list.runningCount(), 0);
 

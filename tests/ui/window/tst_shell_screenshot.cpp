@@ -7,6 +7,7 @@
 
 #include "tests/ui/run_program.h"
 #include "tests/ui/window_bench.h"
+#include "ui/document/jobs.h"
 #include "ui/replicas/compare_view.h"
 #include "ui/window/screenshot.h"
 
@@ -192,7 +193,7 @@ void TestShellScreenshot::noWorkerOutlivesTheProgram()
     for (int windows = 1; windows <= 2; ++windows) {
         MainWindow* const window = bench_->program().openWindow(bench_->orders());
         QTRY_VERIFY_WITH_TIMEOUT(window->workspace()->document().stage() == Document::Stage::Ready, 20'000);
-        window->workspace()->document().run<core::Done>(window, u"endless"_s, {}, work, [](const core::Status&) {});
+        Jobs::of(window->workspace()->document()).run<core::Done>(window, u"endless"_s, {}, work, [](const core::Status&) {});
         QTRY_COMPARE_WITH_TIMEOUT(running->load(), windows, 20'000);
     }
     bench_.reset();

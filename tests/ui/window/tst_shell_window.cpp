@@ -12,6 +12,7 @@
 #include <QtTest>
 
 #include "tests/ui/window_bench.h"
+#include "ui/document/checks.h"
 #include "ui/files/files_panel.h"
 #include "ui/overview/partitions_view.h"
 #include "ui/overview/topic_list.h"
@@ -94,7 +95,7 @@ void TestShellWindow::startPageOffersEverything()
     bench_->settle();
     QCOMPARE(bench_->document().title(), u"orders-0"_s);
     QVERIFY(bench_->document().path() != bench_->orders());
-    QCOMPARE(bench_->document().verdict().problem.severity, core::Severity::Wrong);
+    QCOMPARE(Checks::of(bench_->document()).verdict().problem.severity, core::Severity::Wrong);
 }
 
 void TestShellWindow::recentListOpens()
@@ -424,7 +425,7 @@ void TestShellWindow::changedFilesRaiseTheBanner()
     QTest::mouseClick(window().banner()->button(), Qt::LeftButton);
     QTRY_VERIFY(!window().banner()->isVisible());
     bench_->settle();
-    const auto& findings = bench_->document().findings();
+    const auto& findings = Checks::of(bench_->document()).findings();
     QVERIFY(std::any_of(findings.begin(), findings.end(),
                         [](const core::Finding& one) { return one.id == "log-torn-tail"; }));
 }

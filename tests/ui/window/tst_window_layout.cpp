@@ -12,6 +12,8 @@
 #include "tests/ui/window/place_recorder.h"
 #include "tests/ui/window_bench.h"
 #include "ui/analysis/sheet_table.h"
+#include "ui/document/checks.h"
+#include "ui/jobs/job.h"
 #include "ui/jobs/job_list.h"
 #include "ui/widgets/banner.h"
 #include "ui/window/settings_dialog.h"
@@ -181,7 +183,7 @@ private Q_SLOTS:
             window.showPage(page);
             settle();
             test::PlaceRecorder recorder(window);
-            connect(&bench.document(), &ui::Document::verdictChanged, &recorder,
+            connect(&ui::Checks::of(bench.document()), &ui::Checks::verdictChanged, &recorder,
                     &test::PlaceRecorder::paintBeforeOtherEvents);
             work();
             settle();

@@ -18,6 +18,7 @@
 #include "tests/ui/more_menu.h"
 #include "tests/ui/plan/repair_case.h"
 #include "tests/ui/window_bench.h"
+#include "ui/document/jobs.h"
 #include "ui/files/files_panel.h"
 #include "ui/health/health_view.h"
 #include "ui/overview/partitions_view.h"
@@ -204,7 +205,7 @@ private Q_SLOTS:
         broken.execute();
         QTRY_VERIFY(hold.reached);
         ui::MainWindow& window = *broken.shown->window;
-        broken.shown->document().stop(ui::JobSlot::Writing);
+        ui::Jobs::of(broken.shown->document()).stop(ui::JobSlot::Writing);
         QVERIFY(!window.close());
         const auto buttons = window.findChild<QMessageBox*>(u"stopping.question"_s)->buttons();
         (*std::ranges::find(buttons, u"Close anyway"_s, &QAbstractButton::text))->click();

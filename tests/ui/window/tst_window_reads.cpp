@@ -6,6 +6,7 @@
 
 #include "tests/support/faulty_broker.h"
 #include "tests/support/shown_window.h"
+#include "ui/document/checks.h"
 #include "ui/plan/plan_view.h"
 #include "ui/report/report_work.h"
 
@@ -40,7 +41,7 @@ private Q_SLOTS:
         QCOMPARE(excessOf(broker.passes(), {.damaged = 3, .undamaged = 1, .otherClosed = 1, .otherActive = 1}),
                  QString());
 
-        const auto& steps = shown.document().assessment()->steps;
+        const auto& steps = ui::Checks::of(shown.document()).assessment()->steps;
         const auto repair = std::ranges::find_if(steps, [](const core::Step& step) { return step.repair != nullptr; });
         const core::RepairRequest giveUp{.verb = core::RepairRequest::Verb::Findings, .acceptLoss = true};
         shown.workspace().pages().planRepair(repair != steps.end() ? *repair->repair : giveUp);
@@ -81,9 +82,10 @@ private Q_SLOTS:
 
         // However quick the check is, its findings arrive before its result.
         bool wasOffered = false;
-        const auto watching = connect(&shown.document(), &ui::Document::verdictChanged, shown.window.get(), [&] {
-            wasOffered = wasOffered || shown.window->findChild<QAbstractButton*>(u"preliminary.open"_s) != nullptr;
-        });
+        const auto watching =
+            connect(&ui::Checks::of(shown.document()), &ui::Checks::verdictChanged, shown.window.get(), [&] {
+                wasOffered = wasOffered || shown.window->findChild<QAbstractButton*>(u"preliminary.open"_s) != nullptr;
+            });
         shown.document().reload();
         QTRY_VERIFY_WITH_TIMEOUT(wasOffered && shown.isReady(), kPatienceMs);
         disconnect(watching);
@@ -98,7 +100,7 @@ private Q_SLOTS:
 
         shown.document().openPartition({});
         QTRY_VERIFY_WITH_TIMEOUT(shown.document().isLogDir() && shown.isReady(), kPatienceMs);
-        QVERIFY(!shown.document().verdict().problem.severity);
+        QVERIFY(!ui::Checks::of(shown.document()).verdict().problem.severity);
         QTRY_VERIFY(shown.window->verdictBar()->accessibleName().contains(QRegularExpression(u"start(ed| of)"_s)));
     }
 
@@ -118,7 +120,8 @@ private Q_SLOTS:
         QCOMPARE(qRound(broker.passes().third), 1);
 
         QTest::mouseClick(rebuild, Qt::LeftButton);
-        QTRY_VERIFY_WITH_TIMEOUT(!shown.document().verdict().problem.severity && shown.isReady(), kPatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!ui::Checks::of(shown.document()).verdict().problem.severity && shown.isReady(),
+                                 kPatienceMs);
         const test::Passes ofRebuild = broker.passes();
         QCOMPARE(qRound(ofRebuild.third + ofRebuild.otherClosed + ofRebuild.otherActive), 0);
 

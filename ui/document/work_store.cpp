@@ -1,0 +1,143 @@
+#include "ui/document/work_store.h"
+
+#include <QCryptographicHash>
+#include <QDir>
+#include <QFileInfo>
+#include <QLockFile>
+#include <QSaveFile>
+#include <QSettings>
+#include <QThreadPool>
+
+#include <future>
+#include <map>
+#include <mutex>
+#include <vector>
+
+#include "ui/document/work_json.h"
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr qint64 kMostStoredWorkBytes = qint64{512} << 20;
+constexpr int kWorkLockWaitMs = 10'000;
+
+struct WaitingEdit {
+    WorkEdit edit;
+    std::function<void(const core::Status&)> done;
+};
+
+/// Typing a note makes edits faster than a busy disk takes them. So one write takes all that are waiting.
+struct WorkWriter {
+    WorkWriter() { thread.setMaxThreadCount(1); }
+
+    static WorkWriter& instance()
+    {
+        static WorkWriter writer;
+        return writer;
+    }
+
+    std::mutex mutex;
+    std::map<QString, std::vector<WaitingEdit>> waiting; // by key
+    QThreadPool thread;
+};
+
+/// Each case has a folder, so that forgetting it also removes what a killed write has left.
+QDir folderOfWork(const QString& key)
+{
+    return {QFileInfo(QSettings().fileName()).dir().filePath(u"cases/"_s + key)};
+}
+
+core::Result<std::optional<CaseWork>> readWorkIn(const QDir& folder)
+{
+    const QString path = folder.filePath(u"work.json"_s);
+    if (!QFileInfo::exists(path)) {
+        return std::optional<CaseWork>();
+    }
+    ASSIGN_OR_RETURN(WorkFile file, readWorkFile(path, kMostStoredWorkBytes));
+    return std::optional(std::move(file.work));
+}
+
+core::Status writeEditsIn(const QDir& folder, const std::vector<WaitingEdit>& edits)
+{
+    constexpr QFile::Permissions kOwnerOnly = QFile::ReadOwner | QFile::WriteOwner;
+    const auto failure = [&folder] {
+        return core::makeError(core::Errc::Io, TR("%1 cannot be written"),
+                               {core::arg::path(folder.path().toStdString())});
+    };
+
+    const QString allCases = QFileInfo(folder.path()).path();
+    const bool isPrivate =
+        folder.mkpath(folder.path()) && QFile::setPermissions(allCases, kOwnerOnly | QFile::ExeOwner);
+    QLockFile lock(folder.filePath(u"lock"_s));
+    if (!isPrivate || !lock.tryLock(kWorkLockWaitMs)) {
+        return failure();
+    }
+
+    ASSIGN_OR_RETURN(std::optional<CaseWork> stored, readWorkIn(folder));
+    WorkFile changed{std::move(stored).value_or(CaseWork())};
+    for (const WaitingEdit& each : edits) {
+        each.edit(changed.work);
+    }
+
+    QSaveFile file(folder.filePath(u"work.json"_s));
+    const bool isWritten = file.open(QIODevice::WriteOnly) && file.setPermissions(kOwnerOnly) &&
+                           file.write(jsonOfWork(changed)) > 0 && file.commit();
+    return isWritten ? core::Status(core::Done{}) : failure();
+}
+
+void writeWaitingEdits(const QString& key)
+{
+    WorkWriter& writer = WorkWriter::instance();
+    std::unique_lock lock(writer.mutex);
+    const std::vector<WaitingEdit> edits = std::move(writer.waiting.extract(key).mapped());
+    lock.unlock();
+
+    const core::Status written = writeEditsIn(folderOfWork(key), edits);
+    for (const WaitingEdit& each : edits) {
+        each.done(written);
+    }
+}
+
+} // namespace
+
+QString workKeyOf(const QString& path, const QString& clusterId)
+{
+    const QString name = QDir::cleanPath(path) + u'\n' + clusterId;
+    return QString::fromLatin1(QCryptographicHash::hash(name.toUtf8(), QCryptographicHash::Sha1).toHex());
+}
+
+core::Result<std::optional<CaseWork>> readStoredWork(const QString& key)
+{
+    const auto turn = std::make_shared<std::promise<void>>();
+    std::future<void> earlierWrites = turn->get_future();
+    WorkWriter::instance().thread.start([turn] { turn->set_value(); });
+    earlierWrites.wait();
+
+    return readWorkIn(folderOfWork(key));
+}
+
+void editStoredWork(const QString& key, WorkEdit edit, std::function<void(const core::Status&)> done)
+{
+    WorkWriter& writer = WorkWriter::instance();
+    const std::scoped_lock lock(writer.mutex);
+    std::vector<WaitingEdit>& waiting = writer.waiting[key];
+    waiting.push_back({std::move(edit), std::move(done)});
+    if (waiting.size() == 1) {
+        writer.thread.start([key] { writeWaitingEdits(key); });
+    }
+}
+
+void forgetStoredWork(const QString& key, std::function<void(bool)> done)
+{
+    WorkWriter::instance().thread.start([key, done = std::move(done)] { done(folderOfWork(key).removeRecursively()); });
+}
+
+void waitForStoredWork()
+{
+    WorkWriter::instance().thread.waitForDone();
+}
+
+} // namespace ui

@@ -1,0 +1,30 @@
+#pragma once
+// The copies of other replicas that the user has added to a plan stay with the case.
+//
+// A copy is kept for the partitions that it restores, and used only while one of them lacks records. A plan with copies
+// repairs nothing else, and takes a single copy for one of its own partition, so it must not get any others.
+
+#include <functional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "core/change/plan.h"
+#include "core/diagnosis/incidents/assessment.h"
+
+namespace ui {
+
+class Document;
+
+/// `plans` were made with `copies`, and accept no loss.
+void keepCopies(const Document& document, std::span<const core::RepairPlan> plans,
+                const std::vector<std::string>& copies);
+
+void forgetRemovedCopies(const Document& document, const std::vector<std::string>& before,
+                         const std::vector<std::string>& now);
+
+/// For a plan that is about some of the findings.
+std::vector<std::string> keptCopies(const Document& document, std::span<const core::Finding> findings,
+                                    const std::function<bool(const core::Finding&)>& isPlanned);
+
+} // namespace ui
