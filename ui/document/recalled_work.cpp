@@ -23,7 +23,7 @@ QStringList keysOfCase(const QString& first, const Glance* glance)
         return {workKeyOf(first, {})};
     }
     QStringList keys;
-    for (const QString& clusterId : clusterIdsOf(*glance) << QString()) {
+    for (const QString& clusterId : clusterIdsOf(*glance) + QStringList{QString()}) {
         keys.push_back(workKeyOf(pathOfCase(first, *glance), clusterId));
     }
     return keys;
