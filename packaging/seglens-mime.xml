@@ -24,4 +24,10 @@
     <generic-icon name="application-octet-stream"/>
     <glob pattern="[0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9].snapshot" weight="70"/>
   </mime-type>
+  <mime-type type="application/x-seglens-case">
+    <comment>Seglens case</comment>
+    <comment xml:lang="zh_CN">Seglens 案例</comment>
+    <sub-class-of type="application/json"/>
+    <glob pattern="*.seglens"/>
+  </mime-type>
 </mime-info>

@@ -273,8 +273,8 @@ int main(int argc, char** argv)
     parser.addVersionOption();
     parser.addPositionalArgument(
         QStringLiteral("PATH"),
-        QStringLiteral("A log directory, partition, file, archive or server log. Several paths open as one case; "
-                       "with --view compare, two replicas open side by side."),
+        QStringLiteral("A log directory, partition, file, archive, server log or saved case. Several paths open as "
+                       "one case; with --view compare, two replicas open side by side."),
         QStringLiteral("[PATH...]"));
     parser.addOptions({
         {QStringLiteral("screenshot"), QStringLiteral("Save a screenshot once loading has finished, then exit."),
