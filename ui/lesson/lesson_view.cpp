@@ -159,7 +159,9 @@ void LessonView::connectPlayer()
         console_->restore(commands);
     });
     connect(&player_, &LessonPlayer::saved, this, [this](const QString& path) {
-        banner_->show({.id = u"result"_s, .text = tr("Saved as %1.").arg(path), .button = {}, .warning = false});
+        banner_->tell([path] {
+            return Banner::Message{.id = u"result"_s, .text = tr("Saved as %1.").arg(path), .warning = false};
+        });
     });
 
     busy_->overlayParent();

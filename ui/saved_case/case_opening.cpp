@@ -7,7 +7,6 @@
 #include <algorithm>
 
 #include "ui/jobs/job_list.h"
-#include "ui/widgets/error_words.h"
 #include "ui/widgets/widgets.h"
 #include "ui/widgets/words.h"
 
@@ -60,7 +59,7 @@ void CaseOpening::read(const Job<SavedCase>::Work& work)
             saved_ = result.value();
             goOn();
         } else {
-            emit failed(tr("Can't open %1: %2.").arg(shownName(file_), reasonText(result.error())));
+            emit failed(result.error());
             deleteLater();
         }
     });

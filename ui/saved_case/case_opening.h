@@ -22,7 +22,7 @@ public:
 
 signals:
     void ready(const ui::WorkFile& saved);
-    void failed(const QString& sentence);
+    void failed(const core::Error& error);
 
 private:
     void read(const Job<SavedCase>::Work& work);

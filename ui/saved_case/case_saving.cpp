@@ -4,6 +4,7 @@
 #include <QFileDialog>
 #include <QMessageBox>
 #include <QPushButton>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -22,10 +23,33 @@ class CaseSaving {
     Q_DECLARE_TR_FUNCTIONS(ui::CaseSaving)
 };
 
+/// Empty unless the window is served to a browser.
+QString folderOfBrowserSession()
+{
+    return qEnvironmentVariable("SEGLENS_SESSION_DIR");
+}
+
+/// Each upload has a numbered folder, which ends with the session. The user's own files lie beside the saved case.
+CaseWork withUploadsIn(const QString& folder, const CaseWork& work)
+{
+    const QRegularExpression upload(
+        QStringLiteral("^%1/uploads/\\d+(?=/|$)").arg(QRegularExpression::escape(folderOfBrowserSession())));
+    CaseWork moved = work;
+    moved.mapPaths([&](const QString& path) {
+        const QRegularExpressionMatch match = upload.match(path);
+        return match.hasMatch() ? QString(folder + path.sliced(match.capturedLength())) : path;
+    });
+    const bool haveOwnNames = moved.paths.removeDuplicates() == 0; // the log dirs of two brokers often have one name
+    return haveOwnNames ? moved : work;
+}
+
 void saveCase(const ViewContext& context, const QString& file, bool withRecordContents)
 {
     WorkFile saved{KeptWork::of(context.document).get(), clusterIdsOf(context.document.glance())};
     saved.work.paths = context.document.paths();
+    if (!folderOfBrowserSession().isEmpty()) {
+        saved.work = withUploadsIn(QFileInfo(file).absolutePath(), saved.work);
+    }
 
     const auto source = [saved, file, withRecordContents](const FileWriter& write,
                                                           const core::RunContext&) -> core::Status {
@@ -65,8 +89,10 @@ void askToSaveCase(const ViewContext& context, QWidget* parent)
     // Beside the case's files, so that both can be passed on as one folder. A partition's own folder is a log dir.
     const Document& document = context.document;
     const QFileInfo opened(QDir::cleanPath(pathOfCase(document.path(), document.glance())));
+    // A browser downloads only what is saved in the home folder.
+    const QString folder = folderOfBrowserSession().isEmpty() ? opened.path() : QDir::homePath();
 
-    QFileDialog* const dialog = newFileDialog(parent, CaseSaving::tr("Save Case"), QFileDialog::AnyFile, opened.path(),
+    QFileDialog* const dialog = newFileDialog(parent, CaseSaving::tr("Save Case"), QFileDialog::AnyFile, folder,
                                               CaseSaving::tr("Seglens case (*.seglens)"));
     dialog->setAcceptMode(QFileDialog::AcceptSave);
     dialog->setDefaultSuffix(kSavedCaseSuffix);

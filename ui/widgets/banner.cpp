@@ -13,6 +13,17 @@
 
 namespace ui {
 
+namespace {
+
+Banner::Message wordedBy(const std::function<Banner::Message()>& word)
+{
+    Banner::Message message = word();
+    message.word = word;
+    return message;
+}
+
+} // namespace
+
 Banner::Banner(QWidget* parent)
     : QWidget(parent)
     , glyph_(new QLabel(this))
@@ -26,7 +37,7 @@ Banner::Banner(QWidget* parent)
     hide();
     text_->setWrapping();
     layRow(this, {glyph_, {text_, 1}, more_, button_, other_, close_}, {15, 4, 8, 5}, kUsualSpacing);
-    onRestyle(this, [this] { refresh(); });
+    onRestyle(this, [this] { reword(); });
 }
 
 void Banner::overlayParent(const QWidget* footer)
@@ -81,6 +92,22 @@ void Banner::press(std::function<void()> Message::*what)
     if (what != nullptr) {
         (pressed.*what)();
     }
+}
+
+void Banner::tell(const std::function<Message()>& word)
+{
+    show(wordedBy(word));
+}
+
+void Banner::reword()
+{
+    for (Message& message : messages_) {
+        if (message.word) {
+            message = wordedBy(message.word);
+        }
+    }
+    std::erase_if(messages_, [](const Message& message) { return message.text.isEmpty(); });
+    refresh();
 }
 
 void Banner::show(Message message)

@@ -29,10 +29,15 @@ public:
         std::function<void()> pressOther = {};
         bool stays = false;  // when a button is pressed: what it asks may be answered with no
         bool warning = true; // false: plain information
+        std::function<Message()> word = {}; // set by tell()
     };
     /// Makes it lie over the lower edge of its parent, where it moves nothing. It must not be in a layout. It stays above
     /// `footer`, a sibling, while that is visible.
     void overlayParent(const QWidget* footer = nullptr);
+    /// Shows the message that `word` makes, and has it made again after a change of the language. It is
+    /// removed if it then has no text.
+    void tell(const std::function<Message()>& word);
+    /// For a caller that shows the message again after such a change.
     void show(Message message);
     /// Shows this message alone, or none if it has no text.
     void replace(Message message);
@@ -49,6 +54,7 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
+    void reword();
     void refresh();
     void place();
     void press(std::function<void()> Message::*what); // null: the cross

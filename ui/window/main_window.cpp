@@ -5,13 +5,11 @@
 #include <QCloseEvent>
 #include <QDesktopServices>
 #include <QDir>
-#include <QDragEnterEvent>
 #include <QEvent>
 #include <QFileInfo>
 #include <QLabel>
 #include <QLayout>
 #include <QMenuBar>
-#include <QMimeData>
 #include <QScreen>
 #include <QStackedWidget>
 #include <QTabBar>
@@ -41,12 +39,10 @@
 #include "ui/replicas/compare_view.h"
 #include "ui/report/report_work.h"
 #include "ui/saved_case/saved_case_file.h"
-#include "ui/widgets/banner.h"
 #include "ui/widgets/error_words.h"
 #include "ui/widgets/fonts.h"
 #include "ui/widgets/help_topic.h"
 #include "ui/widgets/icons.h"
-#include "ui/widgets/item_menu.h"
 #include "ui/widgets/language.h"
 #include "ui/widgets/widgets.h"
 #include "ui/widgets/words.h"
@@ -59,6 +55,7 @@
 #include "ui/window/verdict_bar.h"
 #include "ui/window/whereabouts.h"
 #include "ui/window/window_actions.h"
+#include "ui/window/window_drops.h"
 #include "ui/window/window_repair.h"
 #include "ui/window/window_work.h"
 
@@ -85,6 +82,25 @@ void updateFontNotice(Banner& banner)
     }
 }
 
+Banner::Message messageOfWritten(const QString& file, const core::Status& written)
+{
+    const QString id = QStringLiteral("written");
+    const QString name = shownName(file);
+    if (!written) {
+        const bool stopped = written.error().code == core::Errc::Cancelled;
+        return {.id = id,
+                .text = stopped ? MainWindow::tr("Cancelled: %1 was not written.").arg(name)
+                                : MainWindow::tr("%1 could not be written: %2.").arg(name, reasonText(written.error()))};
+    }
+    return {.id = id,
+            .text = MainWindow::tr("Written: %1").arg(name),
+            .button = MainWindow::tr("Show in folder"),
+            .press = [file] { QDesktopServices::openUrl(QUrl::fromLocalFile(QFileInfo(file).path())); },
+            .other = MainWindow::tr("Open"),
+            .pressOther = [file] { QDesktopServices::openUrl(QUrl::fromLocalFile(file)); },
+            .warning = false};
+}
+
 } // namespace
 
 MainWindow::MainWindow(Preferences& preferences, Recent& recent, QWidget* parent)
@@ -105,7 +121,6 @@ MainWindow::MainWindow(Preferences& preferences, Recent& recent, QWidget* parent
 {
     setMinimumSize(kLeastSize);
     resize(kUsualSize.boundedTo(screen()->availableSize() - kFrameAllowance));
-    setAcceptDrops(true);
     setWindowIcon(QIcon(QStringLiteral(":/icons/seglens.svg")));
     setContextMenuPolicy(Qt::NoContextMenu); // the tool bars can't be hidden
     buildToolBar();
@@ -134,6 +149,7 @@ MainWindow::MainWindow(Preferences& preferences, Recent& recent, QWidget* parent
     originBar->hide();
     commands_ = new WindowActions(*this, *menus_, preferences_, recent_);
     repairs_ = new RepairActions(*this, preferences_);
+    new WindowDrops(*this);
     work_ = new WindowWork(*this, preferences_, recent_);
     connect(work_, &WindowWork::openRequested, this, &MainWindow::openDocument);
     connect(start_, &StartPage::forgetRequested, work_, &WindowWork::forget);
@@ -349,20 +365,22 @@ void MainWindow::openAfter(const LogDirAfter& after, const QString& title)
 
 void MainWindow::openPaste()
 {
-    const auto refuse = [this](const QString& why) { banner_->show({QStringLiteral("paste"), why, {}}); };
+    const auto refuse = [this](const std::function<QString()>& why) {
+        banner_->tell([why] { return Banner::Message{.id = QStringLiteral("paste"), .text = why()}; });
+    };
     // A document reads files, also when it reloads. Only the user can read this one, and it goes with the document.
     auto file = std::make_unique<QTemporaryFile>(QDir::temp().filePath(QStringLiteral("clipboard-XXXXXX.txt")));
     if (!file->open() || file->write(QApplication::clipboard()->text().toUtf8()) < 0 || !file->flush()) {
-        refuse(tr("The clipboard could not be saved to a temporary file: %1").arg(file->errorString()));
+        refuse([why = file->errorString()] { return tr("The clipboard could not be saved to a temporary file: %1").arg(why); });
         return;
     }
     const std::string path = encodedName(file->fileName());
     const auto opened = core::openPastedFile(*core::diskDirectory(core::parentPath(path), false), core::lastName(path));
     if (!opened) {
-        refuse(tr("The clipboard does not contain a batch. Copy the batch from its first byte, as hex, base64 or the "
-                  "output of xxd or hexdump."));
+        refuse([] { return tr("The clipboard does not contain a batch. Copy the batch from its first byte, as hex, base64 or the "
+                  "output of xxd or hexdump."); });
     } else if (!*opened) {
-        refuse(localized(opened->error().message()));
+        refuse([error = opened->error()] { return localized(error.message()); });
     } else if (mayCloseDocument([this] { openPaste(); })) {
         adoptWorkspace(new Workspace(std::make_unique<Document>(QStringList{file->fileName()}), *actions_, preferences_,
                                      central_));
@@ -389,9 +407,10 @@ void MainWindow::openDemo(Demo demo)
         if (made) {
             open(made.value());
         } else if (made.error().code != core::Errc::Cancelled) {
-            banner_->show({QStringLiteral("demo"),
-                           tr("The demo could not be copied: %1.").arg(localized(made.error().message())),
-                           {}});
+            banner_->tell([error = made.error()] {
+                return Banner::Message{.id = QStringLiteral("demo"),
+                                       .text = tr("The demo could not be copied: %1.").arg(localized(error.message()))};
+            });
         }
     });
 }
@@ -414,9 +433,9 @@ void MainWindow::quit()
     QApplication::closeAllWindows();
 }
 
-void MainWindow::tellOfOrigin()
+std::vector<Banner::Message> MainWindow::originMessages(const Glance& glance)
 {
-    const core::Opened& opened = workspace_->document().glance().opened;
+    const core::Opened& opened = glance.opened;
     std::vector<Banner::Message> messages;
     if (workspace_->document().isPrediction()) {
         messages.push_back({.text = tr("This is a simulation of the log directory after startup. It exists only in "
@@ -446,18 +465,27 @@ void MainWindow::tellOfOrigin()
                 {.text = tr("Not all of %1 could be read: %2.").arg(name, localized(archive->damage->message()))});
         }
     }
+    return messages;
+}
+
+void MainWindow::tellOfOrigin()
+{
+    const std::shared_ptr<const Glance> glance = workspace_->document().sharedGlance();
+    const std::vector<Banner::Message> messages = originMessages(*glance);
 
     // What the user has closed must not come back with the next partition, and move the page.
-    QString all;
-    for (Banner::Message& message : messages) {
-        message.id = message.text;
-        all += message.text;
+    const std::shared_ptr<const Glance> told = std::exchange(toldOrigin_, glance);
+    if (told != nullptr &&
+        std::ranges::equal(messages, originMessages(*told), {}, &Banner::Message::text, &Banner::Message::text)) {
+        return;
     }
-    if (std::exchange(toldOrigin_, all) != all) {
-        origin_->clear();
-        for (const Banner::Message& message : messages) {
-            origin_->show(message);
-        }
+    origin_->clear();
+    for (std::size_t number = 0; number < messages.size(); ++number) {
+        origin_->tell([this, glance, number] {
+            Banner::Message message = originMessages(*glance)[number];
+            message.id = QString::number(number);
+            return message;
+        });
     }
 }
 
@@ -477,7 +505,7 @@ void MainWindow::adoptWorkspace(Workspace* workspace)
     workspace_ = workspace;
     banner_->clear();
     origin_->clear();
-    toldOrigin_.clear();
+    toldOrigin_.reset();
     updateFontNotice(*banner_);
     if (help_ != nullptr) {
         help_->setContext(workspace_ == nullptr ? nullptr : &workspace_->context());
@@ -515,8 +543,9 @@ void MainWindow::adoptWorkspace(Workspace* workspace)
         if (const core::Opened& input = workspace_->document().glance().opened;
             !input.takenAs.empty() && !workspace_->document().isLogDir() && // the overview says it
             !(input.match == core::Opened::Match::Below && workspace_->selection().canGoBack())) {
-            banner_->show(
-                {.id = QStringLiteral("input"), .text = localized(input.takenAs), .button = {}, .warning = false});
+            banner_->tell([takenAs = input.takenAs] {
+                return Banner::Message{.id = QStringLiteral("input"), .text = localized(takenAs), .warning = false};
+            });
         }
         go_->setCaseMap(workspace_->document().glance().map, workspace_->document().isLogDir());
         repairs_->lookForInterrupted();
@@ -529,14 +558,21 @@ void MainWindow::adoptWorkspace(Workspace* workspace)
     connect(&document, &Document::stageChanged, this, &MainWindow::focusPage);
     connect(&document, &Document::changeUndone, this, [this, &document] {
         const auto tell = [this] {
-            const QString undone = tr("The change was undone. The files are as they were before it.");
-            banner_->show({.id = QStringLiteral("notice"), .text = undone, .warning = false});
+            banner_->tell([] {
+                return Banner::Message{.id = QStringLiteral("notice"),
+                                       .text = tr("The change was undone. The files are as they were before it."),
+                                       .warning = false};
+            });
         };
         connect(&document, &Document::glanceReady, this, tell, Qt::SingleShotConnection); // which clears the banner
     });
     connect(&document, &Document::filesChanged, this, [this] {
-        banner_->show({QStringLiteral("changed"), tr("Files changed on disk since they were read."), tr("Reload"),
-                       [this] { workspace_->document().reload(); }});
+        banner_->tell([this] {
+            return Banner::Message{.id = QStringLiteral("changed"),
+                                   .text = tr("Files changed on disk since they were read."),
+                                   .button = tr("Reload"),
+                                   .press = [this] { workspace_->document().reload(); }};
+        });
     });
     connect(&Jobs::of(document), &Jobs::started, actions_, &ActionRegistry::refresh);
     connect(&Jobs::of(document), &Jobs::finished, actions_, &ActionRegistry::refresh);
@@ -584,7 +620,10 @@ void MainWindow::connectPageRequests()
     actions_->handle(QStringLiteral("view.record"), workspace_, showRecord);
     connect(&pages, &Pages::notified, this, [this](const QString& sentence) {
         banner_->remove(QStringLiteral("written"));
-        banner_->show({QStringLiteral("notice"), sentence, {}});
+        banner_->tell([sentence, language = currentLanguage()] { // it arrives finished, and goes with its language
+            return Banner::Message{.id = QStringLiteral("notice"),
+                                   .text = language == currentLanguage() ? sentence : QString()};
+        });
     });
     connect(&Following::of(document), &Following::switched, commands_, &WindowActions::refreshChecks);
     actions_->handle(
@@ -745,23 +784,8 @@ void MainWindow::writeReport(const ReportRequest& request)
 
 void MainWindow::tellWritten(const QString& file, const core::Status& written)
 {
-    Banner::Message message{QString::fromLatin1("written"), tr("Written: %1").arg(shownName(file)),
-                            tr("Show in folder"),
-                            [file] { QDesktopServices::openUrl(QUrl::fromLocalFile(QFileInfo(file).path())); }};
-    message.other = tr("Open");
-    message.pressOther = [file] { QDesktopServices::openUrl(QUrl::fromLocalFile(file)); };
-    message.warning = false;
-    if (!written) {
-        const QString why = reasonText(written.error());
-        const bool stopped = written.error().code == core::Errc::Cancelled;
-        message = {QString::fromLatin1("written"),
-                   stopped ? tr("Cancelled: %1 was not written.").arg(shownName(file))
-                           : tr("%1 could not be written: %2.").arg(shownName(file), why),
-                   {},
-                   {}};
-    }
     banner_->remove(QStringLiteral("notice"));
-    banner_->show(message);
+    banner_->tell([file, written] { return messageOfWritten(file, written); });
 }
 
 bool MainWindow::isLoaded() const
@@ -859,41 +883,6 @@ void MainWindow::changeEvent(QEvent* event)
     default:
         break;
     }
-}
-
-void MainWindow::dragEnterEvent(QDragEnterEvent* event)
-{
-    if (event->mimeData()->hasUrls() && event->mimeData()->urls().constFirst().isLocalFile()) {
-        event->setDropAction(Qt::LinkAction); // whatever is dropped stays where it is
-        start_->setDragging(true);
-        event->accept();
-    }
-}
-
-void MainWindow::dragLeaveEvent(QDragLeaveEvent*)
-{
-    start_->setDragging(false);
-}
-
-void MainWindow::dropEvent(QDropEvent* event)
-{
-    start_->setDragging(false);
-    QStringList paths;
-    for (const QUrl& url : event->mimeData()->urls()) {
-        if (url.isLocalFile()) {
-            paths.push_back(url.toLocalFile());
-        }
-    }
-    event->accept();
-    // Nothing joins a demo, whose faults would then stand in the report about the user's files.
-    if (workspace_ == nullptr || workspace_->document().isPrediction() || isInDemo(workspace_->document().path())) {
-        openAll(paths);
-        return;
-    }
-    QMenu* const menu = newPopupMenu(this);
-    menu->addAction(tr("Add to This Case"), this, [this, paths] { addPaths(paths); });
-    menu->addAction(tr("Open Instead"), this, [this, paths] { openAll(paths); });
-    menu->popup(mapToGlobal(event->position().toPoint()));
 }
 
 } // namespace ui

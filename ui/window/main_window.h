@@ -9,6 +9,7 @@
 #include "ui/document/demo.h"
 #include "ui/jobs/job.h"
 #include "ui/lesson/lesson_request.h"
+#include "ui/widgets/banner.h"
 #include "ui/window/menus.h"
 #include "ui/window/window_layout.h"
 #include "ui/window/workspace.h"
@@ -18,7 +19,6 @@ class QToolBar;
 
 namespace ui {
 
-class Banner;
 class BarActions;
 class Breadcrumb;
 class GoField;
@@ -97,9 +97,6 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
     void closeEvent(QCloseEvent* event) override;
     void changeEvent(QEvent* event) override;
-    void dragEnterEvent(QDragEnterEvent* event) override;
-    void dragLeaveEvent(QDragLeaveEvent* event) override;
-    void dropEvent(QDropEvent* event) override;
 
 private:
     /// Calls `opened` before the document has read anything.
@@ -116,6 +113,7 @@ private:
     void refreshState(); // everything that hangs on what is open
     void refreshTitle();
     void tellOfOrigin();
+    std::vector<Banner::Message> originMessages(const Glance& glance);
     void retranslate();
     void dress(); // in the colours and fonts of now
     void tellWritten(const QString& file, const core::Status& written);
@@ -143,7 +141,7 @@ private:
     BarActions* barActions_ = nullptr; // while a path is open
     Banner* banner_;
     Banner* origin_;
-    QString toldOrigin_;
+    std::shared_ptr<const Glance> toldOrigin_;
     JobList* jobs_;
     QStackedWidget* central_;
     StartPage* start_;

@@ -163,12 +163,12 @@ void RepairActions::offerUndoOfPlan()
     }
     const core::ChangeRecord& change = *plan->change();
     if (std::exchange(offeredJournal_, change.journal) != change.journal) {
-        window_.banner()->show({.id = id,
-                                .text = MainWindow::tr("The repair of %1 is done.").arg(plan->facts().subject),
+        window_.banner()->tell([this, id, subject = plan->facts().subject] { return Banner::Message{.id = id,
+                                .text = MainWindow::tr("The repair of %1 is done.").arg(subject),
                                 .button = MainWindow::tr("Undo…"),
                                 .press = [this] { undoLastChange(); },
                                 .stays = true,
-                                .warning = false});
+                                .warning = false}; });
     }
 }
 
@@ -178,9 +178,10 @@ void RepairActions::tellOfInterrupted(const InterruptedChange& interrupted)
         QString text;
         std::function<void()> press;
     };
+    window_.banner()->tell([this, interrupted, mayWrite = !isOnFailingDisk(document())] {
     std::vector<Choice> choices;
     const auto offer = [&](ChangeEnd how, const QString& text, const std::optional<core::Text>& against) {
-        if (!against && !isOnFailingDisk(document())) {
+        if (!against && mayWrite) {
             choices.push_back({text, [this, how, change = interrupted.change] { askToEndChange(how, change); }});
         }
     };
@@ -190,13 +191,13 @@ void RepairActions::tellOfInterrupted(const InterruptedChange& interrupted)
         choices.push_back({MainWindow::tr("History…"), [this] { showHistory(); }});
     }
     choices.resize(2);
-    window_.banner()->show({.id = QString::fromLatin1("interrupted"),
+    return Banner::Message{.id = QString::fromLatin1("interrupted"),
                             .text = wordInterrupted(interrupted, nameOf(interrupted.change)),
                             .button = choices[0].text,
                             .press = choices[0].press,
                             .other = choices[1].text,
                             .pressOther = choices[1].press,
-                            .stays = true});
+                            .stays = true}; });
 }
 
 void RepairActions::askToEndChange(ChangeEnd how, const core::ChangeRecord& change)
@@ -218,11 +219,12 @@ void RepairActions::askToEndChange(ChangeEnd how, const core::ChangeRecord& chan
                 *open, how, change, backupRootOf(preferences_),
                 [self = QPointer<RepairActions>(this), how, change](const core::Result<core::ChangeRecord>& result) {
                     if (self != nullptr && !result) {
-                        self->window_.banner()->show({QString::fromLatin1("interrupted.failed"),
-                                                      MainWindow::tr("The change could not be resumed or undone: %1.")
-                                                          .arg(reasonText(result.error())),
-                                                      MainWindow::tr("Try again"),
-                                                      [self, how, change] { self->askToEndChange(how, change); }});
+                        self->window_.banner()->tell([self, how, change, error = result.error()] {
+                            return Banner::Message{.id = QString::fromLatin1("interrupted.failed"),
+                                .text = MainWindow::tr("The change could not be resumed or undone: %1.").arg(reasonText(error)),
+                                .button = MainWindow::tr("Try again"),
+                                .press = [self, how, change] { self->askToEndChange(how, change); }};
+                        });
                     }
                 });
         });

@@ -72,9 +72,11 @@ void WindowWork::setDocument(Document* document)
     connect(work, &KeptWork::changed, this, &WindowWork::showZoneOfCase);
     connect(work, &KeptWork::stored, this, [this, work] { recent_.setWork(document_->path(), work->storedKey()); });
     connect(work, &KeptWork::storingFailed, this, [this](const core::Error& error) {
-        window_.banner()->show(
-            {.id = u"work"_s,
-             .text = tr("Your work on this case is kept only until you close it: %1.").arg(reasonText(error))});
+        window_.banner()->tell([error] {
+            return Banner::Message{
+                .id = u"work"_s,
+                .text = tr("Your work on this case is kept only until you close it: %1.").arg(reasonText(error))};
+        });
     });
     connect(document, &Document::glanceReady, this, &WindowWork::tellOfRecall, Qt::SingleShotConnection);
 }
@@ -110,32 +112,40 @@ void WindowWork::tellOfRecall()
     const RecallNotes& notes = KeptWork::of(*document_).notes();
     Banner& banner = *window_.banner();
     if (notes.failure) {
-        banner.show({.id = u"work"_s,
-                     .text = tr("Your earlier work on this case cannot be read: %1.").arg(reasonText(*notes.failure)),
-                     .button = tr("Forget It…"),
-                     .press = [this] { forget(document_->path()); }});
+        banner.tell([this, error = *notes.failure] {
+            return Banner::Message{.id = u"work"_s,
+                                   .text =
+                                       tr("Your earlier work on this case cannot be read: %1.").arg(reasonText(error)),
+                                   .button = tr("Forget It…"),
+                                   .press = [this] { forget(document_->path()); }};
+        });
     }
     if (notes.isSavedOfOtherCluster) {
-        banner.show({.id = u"work.saved"_s,
-                     .text = tr("These files are of another cluster than the saved case, so they were opened without "
-                                "its pins, settings and note.")});
+        banner.tell([] {
+            return Banner::Message{
+                .id = u"work.saved"_s,
+                .text = tr("These files are of another cluster than the saved case, so they were opened without "
+                           "its pins, settings and note.")};
+        });
     }
     if (!notes.missingPaths.isEmpty()) {
-        banner.show(
-            {.id = u"work.missing"_s,
-             .text = tr("Added to this case earlier, but no longer there: %1").arg(fileNamesOf(notes.missingPaths))});
+        banner.tell([files = fileNamesOf(notes.missingPaths)] {
+            return Banner::Message{.id = u"work.missing"_s,
+                                   .text = tr("Added to this case earlier, but no longer there: %1").arg(files)};
+        });
     }
-
-    const QString files = fileNamesOf(notes.addedPaths);
-    if (!files.isEmpty() || notes.hasChoices) {
-        const QString withFiles = notes.hasChoices ? tr("Opened with the settings and files that were added: %1")
-                                                   : tr("Opened with the files that were added: %1");
-        banner.show({.id = u"work.recalled"_s,
-                     .text = files.isEmpty() ? tr("Opened with the settings that were entered for this case.")
-                                             : withFiles.arg(files),
-                     .button = tr("Open Without Them"),
-                     .press = [this] { openWithoutAdditions(); },
-                     .warning = false});
+    if (!notes.addedPaths.isEmpty() || notes.hasChoices) {
+        banner.tell([this, files = fileNamesOf(notes.addedPaths), hasChoices = notes.hasChoices] {
+            const QString withFiles = hasChoices ? tr("Opened with the settings and files that were added: %1")
+                                                 : tr("Opened with the files that were added: %1");
+            return Banner::Message{.id = u"work.recalled"_s,
+                                   .text = files.isEmpty()
+                                               ? tr("Opened with the settings that were entered for this case.")
+                                               : withFiles.arg(files),
+                                   .button = tr("Open Without Them"),
+                                   .press = [this] { openWithoutAdditions(); },
+                                   .warning = false};
+        });
     }
 }
 
@@ -152,8 +162,13 @@ void WindowWork::openSaved(const QString& file)
 {
     delete opening_;
     opening_ = new CaseOpening(file, &window_);
-    connect(opening_, &CaseOpening::failed, this,
-            [this](const QString& sentence) { window_.banner()->show({.id = u"savedCase"_s, .text = sentence}); });
+    connect(opening_, &CaseOpening::failed, this, [this, file](const core::Error& error) {
+        window_.banner()->tell([file, error] {
+            return Banner::Message{.id = u"savedCase"_s,
+                                   .text =
+                                       CaseOpening::tr("Can't open %1: %2.").arg(shownName(file), reasonText(error))};
+        });
+    });
     connect(opening_, &CaseOpening::ready, this, [this](const WorkFile& saved) {
         emit openRequested(saved.work.paths, [saved](Document& document) {
             KeptWork::of(document).takeSaved(saved.work, saved.clusterIds);
@@ -216,8 +231,9 @@ void WindowWork::forgetNow(const QString& path, const QString& key)
         if (self != nullptr && isGone) {
             self->recent_.removeWork(key);
         } else if (self != nullptr) {
-            self->window_.banner()->show(
-                {.id = u"work"_s, .text = tr("Your work on %1 could not be deleted.").arg(fileNamesOf({path}))});
+            self->window_.banner()->tell([name = fileNamesOf({path})] {
+                return Banner::Message{.id = u"work"_s, .text = tr("Your work on %1 could not be deleted.").arg(name)};
+            });
         }
     };
     forgetStoredWork(key, [tell](bool isGone) { QMetaObject::invokeMethod(qApp, [tell, isGone] { tell(isGone); }); });

@@ -1071,7 +1071,9 @@ private Q_SLOTS:
         QDropEvent drop({9, 9}, Qt::LinkAction, &dropped, {}, {});
         QCoreApplication::sendEvent(&window(), &enter);
         QCoreApplication::sendEvent(&window(), &drop);
-        chooseInMenu(u"Add to This Case"_s);
+        window().findChild<QMessageBox*>(u"drop.question"_s)->defaultButton()->click();
+        QApplication::setActiveWindow(&window());
+        settle();
         QCOMPARE(cells("orders-0"), u"680|880"_s);
         QVERIFY(!bench_->document().subject()->evidence().stories.empty());
     }
