@@ -37,7 +37,8 @@ Banner::Banner(QWidget* parent)
     hide();
     text_->setWrapping();
     layRow(this, {glyph_, {text_, 1}, more_, button_, other_, close_}, {15, 4, 8, 5}, kUsualSpacing);
-    onRestyle(this, [this] { reword(); });
+    onEvent(this, {QEvent::LanguageChange}, [this] { reword(); });
+    onEvent(this, {QEvent::FontChange, QEvent::PaletteChange}, [this] { refresh(); });
 }
 
 void Banner::overlayParent(const QWidget* footer)

@@ -198,6 +198,8 @@ void MainWindow::releaseWorkspace()
     layout_->setWorkspace(nullptr);
     go_->setNavigator(nullptr);
     status_->setDocument(nullptr, nullptr);
+    origin_->clear();
+    toldOrigin_.reset();
     delete std::exchange(barActions_, nullptr);
     delete std::exchange(workspace_, nullptr);
 }
@@ -504,8 +506,6 @@ void MainWindow::adoptWorkspace(Workspace* workspace)
     releaseWorkspace();
     workspace_ = workspace;
     banner_->clear();
-    origin_->clear();
-    toldOrigin_.reset();
     updateFontNotice(*banner_);
     if (help_ != nullptr) {
         help_->setContext(workspace_ == nullptr ? nullptr : &workspace_->context());
