@@ -155,10 +155,10 @@ class Page(Chromium):
     def set_clipboard(self, text: str) -> None:
         self.value(f"navigator.clipboard.writeText({json.dumps(text)})")
 
-    def drop(self, *paths: Path) -> None:
-        data = {"items": [], "files": [str(path) for path in paths], "dragOperationsMask": 1}
+    def drop(self, path: Path, at: tuple[int, int] = (600, 400)) -> None:
+        data = {"items": [], "files": [str(path)], "dragOperationsMask": 1}
         for kind in ("dragEnter", "dragOver", "drop"):
-            self.call("Input.dispatchDragEvent", type=kind, x=600, y=400, data=data)
+            self.call("Input.dispatchDragEvent", type=kind, x=at[0], y=at[1], data=data)
 
     def save_as(self, name: str, open_dialog: Callable[[], None]) -> bytes:
         """Returns what the browser has downloaded."""

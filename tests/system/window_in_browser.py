@@ -28,6 +28,7 @@ COLLECTOR = SOURCE / "packaging/seglens-collect"
 PREALLOCATED_BYTES = 10 << 20
 BAR_HEIGHT = 32
 LEAST_WINDOW_WIDTH = 900
+PAGE_KEYS = (1, 2, 3, 5, 7, 8, 9)  # with Ctrl; ui/window/view_registry.cpp
 UNKNOWN_USER = 54321
 MARKUP = "<img src=x onerror=document.body.remove()>"
 
@@ -59,10 +60,17 @@ def uploaded(session: Session, name: str) -> Path:
     return path
 
 
+def ask_about(page: Page, path: Path, at: tuple[int, int] = (600, 400)) -> None:
+    """Drops it on an open case."""
+    page.drop(path, at)
+    until("the window asks what to do with the files", lambda: page.session.has_dialog() or page.texts("#notice"))
+    assert page.texts("#notice-text") == []
+    page.settle()
+
+
 def drop_on_open_case(page: Page, path: Path, *, join: bool) -> None:
-    page.drop(path)
-    until("the window asks what to do with the files", page.session.has_menu)
-    page.press(*["ArrowDown"] * (1 if join else 2), "Enter")
+    ask_about(page, path)
+    page.type("a" if join else "o")  # the letters of the buttons
     until("the upload has ended", lambda: not page.texts("#upload"))
     page.settle()
 
@@ -163,6 +171,38 @@ def check_downloads(page: Page) -> None:
     page.click("#show-offers")
 
 
+def check_drop_on_each_page(page: Page, work: Path) -> None:
+    """tst_window_drops.cpp finds each part that could claim a drop. Here are two heights of each page."""
+    note = work / "note.txt"
+    note.write_text("dropped")
+    for number in PAGE_KEYS:
+        page.press(f"Ctrl+{number}")
+        page.settle()
+        for height in (300, 400):
+            ask_about(page, note, (600, height))
+            page.press("Escape")
+            until("the question is gone", lambda: not page.session.has_dialog() and not page.texts("#upload"))
+            page.settle()
+    page.press("Ctrl+1")
+
+
+def check_saved_case(page: Page, work: Path) -> None:
+    """The open case consists of two uploads."""
+    title = page.value("document.title")
+    page.repeat("a dialog asks for the name", lambda: page.press("Ctrl+S"), page.session.has_dialog)
+    page.press("Enter")
+    [saved] = until("the case is downloaded", lambda: list(page.downloads.glob("*.seglens")))
+    content = page.downloaded(saved.name)
+    assert b'"server.log"' in content and b"uploads" not in content, content
+
+    # It replaces another case, and asks nothing.
+    drop_on_open_case(page, shutil.copytree(DEMO / "prices-0", work / "other-0"), join=False)
+    page.wait_for_title("other-0")
+    page.drop(saved)
+    page.wait_for_title(title)
+    assert not page.session.has_dialog()
+
+
 def check_uploads(page: Page, work: Path) -> None:
     session = page.session
     folder = copy_of_demo(work / "broker 一")
@@ -186,6 +226,7 @@ def check_uploads(page: Page, work: Path) -> None:
     # What joins the case is in the case's report.
     (work / "server.log").write_text(STACK_TRACE)
     drop_on_open_case(page, work / "server.log", join=True)
+    check_saved_case(page, work)
     open_report_dialog(page)
 
     # An upload that ends while a dialog is open waits for the user.
@@ -246,10 +287,10 @@ def check_windows_and_restart(page: Page) -> None:
     page.click(".tab .title")
     until("the first window is in front", lambda: page.value("document.title") == title)
 
-    # A reload, here in Chinese, shows the same windows.
+    # A reload shows the same windows, in their language and not in the browser's.
     page.open_as("zh-CN", "Win32")
     until("the tabs are back", lambda: page.texts(".tab .title") == [title, "Seglens"])
-    assert page.texts("#show-offers") == ["下载"]
+    assert page.texts("#show-offers") == ["Downloads"]
     page.open_as("en", "Linux x86_64")
     page.click(".tab:last-child .close")
     until("one tab is left", lambda: page.texts(".tab .title") == [title])
@@ -261,8 +302,33 @@ def check_windows_and_restart(page: Page) -> None:
 
     page.run_command("Quit")
     page.wait_for_notice("Seglens was closed")
+    for _ in range(3):  # the browser lets a page refuse the first one
+        page.press("Escape")
+        page.wait_for_notice("Seglens was closed")
+    page.value("import('./page/notice.js').then(({showNotice}) => showNotice('Another notice'))")
+    page.click("#notice button")
+    page.wait_for_notice("Seglens was closed")
     page.click("#notice button")
     page.wait_for_title("orders-0")
+
+
+def check_page_follows_window(page: Page) -> None:
+    def ground() -> str:
+        return str(page.value("getComputedStyle(document.body).backgroundColor"))
+
+    light = ground()
+    page.run_command("Dark")
+    until("the bar is dark", lambda: ground() != light)
+    page.run_command("Light")
+    until("the bar is light", lambda: ground() == light)
+
+    page.press("Ctrl+P")
+    page.compose("jian", "简体中文")
+    page.press("Enter")
+    until("the bar is in Chinese", lambda: page.texts("#show-offers") == ["下载"])
+    until("the tools are too", lambda: "静态程序" in page.value("document.getElementById('tool-list').textContent"))
+    page.run_command("English")
+    until("the bar is in English", lambda: page.texts("#show-offers") == ["Downloads"])
 
 
 def check_refusals(session: Session) -> None:
@@ -321,6 +387,7 @@ def own_session(page: Page, launcher: list[str | Path], work: Path) -> None:
         check_size_and_sharpness(page, ratio=1)
         check_keyboard_and_clipboard(page)
         check_downloads(page)
+        check_drop_on_each_page(page, work)
         assert saved_plan(page, "plan.json") == ""
         repair(page, data)
         until("the repair has ended", lambda: '"done"' in next(backups.glob("seglens/*/journal.json")).read_text())
@@ -329,6 +396,7 @@ def own_session(page: Page, launcher: list[str | Path], work: Path) -> None:
         check_uploads(page, work)
         check_upload_limits(page, work)
         check_windows_and_restart(page)
+        check_page_follows_window(page)
         check_refusals(session)
 
         assert session.stop(signal.SIGINT) == 0

@@ -37,12 +37,20 @@ async function listHostTools() {
 }
 
 export function setUpBar(link, keyboard) {
-    listHostTools().catch(() => {}); // the link tells of a lost connection
-
-    link.on('windows', ({ windows }) => {
+    let windows = [];
+    const listWindows = () => {
         document.getElementById('tabs').replaceChildren(...windows.map(each => tabOf(link, each, windows.length > 1)));
         document.title = windows.find(each => each.in_front)?.title ?? 'Seglens';
+    };
+    link.on('windows', message => {
+        windows = message.windows;
+        listWindows();
     });
+
+    const listTools = () => listHostTools().catch(() => {}); // the link tells of a lost connection
+    listTools();
+    addEventListener('translated', listTools);
+    addEventListener('translated', listWindows);
 
     link.on('offers', ({ names }) => {
         const items = names.map((name, number) => element('li', {}, downloadLink(number, name)));

@@ -6,20 +6,31 @@ import { Link } from './link.js';
 import { showNotice } from './notice.js';
 import { Screen } from './screen.js';
 import { setUpUploads } from './uploads.js';
-import { isChinese, translatePage, words } from './words.js';
+import { translatePage, words } from './words.js';
 
-translatePage();
+// Until the window has started, and tells its own.
+const browserAppearance = {
+    chinese: navigator.language.startsWith('zh'),
+    dark: matchMedia('(prefers-color-scheme: dark)').matches,
+};
+
+function showAppearance({ chinese, dark }) {
+    translatePage(chinese);
+    document.documentElement.classList.toggle('dark', dark);
+}
+
+showAppearance(browserAppearance);
 const link = new Link();
 const screen = new Screen(link);
 setUpBar(link, new Keyboard(link, screen));
 setUpUploads(screen);
 link.on('copied', receiveCopy);
+link.on('appearance', showAppearance);
 
 function startProgram() {
     link.send('start', {
         ratio: devicePixelRatio,
-        chinese: isChinese,
-        dark: matchMedia('(prefers-color-scheme: dark)').matches,
+        ...browserAppearance,
         timeZone: Intl.DateTimeFormat().resolvedOptions().timeZone ?? '',
     });
 }

@@ -1,25 +1,36 @@
-// The page's one dialog. A new notice replaces the one that is shown.
+// The page's one dialog. A new notice replaces the one that is shown. One that is the only way on comes back until its
+// button is pressed, because there is nothing but an empty screen behind it.
 import { words } from './words.js';
 
 const dialog = document.getElementById('notice');
-let mayDismiss = true;
+let standing; // { text, buttons }
 
-dialog.addEventListener('cancel', event => mayDismiss || event.preventDefault());
+// Refusing to close is not enough: Chromium lets a page refuse only one Escape after each click.
+dialog.addEventListener('cancel', event => isShown(standing) && event.preventDefault());
+dialog.addEventListener('close', () => {
+    if (standing !== undefined && !dialog.open) {
+        show(standing);
+    }
+});
+
+function isShown(notice) {
+    return notice?.buttons[0].isConnected ?? false;
+}
 
 function button(label, action) {
     const element = document.createElement('button');
     element.textContent = label;
     element.addEventListener('click', () => {
-        hideNotice();
+        if (isShown(standing)) {
+            standing = undefined;
+        }
+        dialog.close();
         action?.();
     });
     return element;
 }
 
-/** Without an `action`, the button only closes the notice. With one, it is the only way on, unless `mayCancel`. */
-export function showNotice(text, { label = words.ok, action, mayCancel = false } = {}) {
-    const buttons = [button(label, action), ...(mayCancel ? [button(words.cancel)] : [])];
-    mayDismiss = mayCancel || action === undefined;
+function show({ text, buttons }) {
     document.getElementById('notice-text').textContent = text;
     document.getElementById('notice-buttons').replaceChildren(...buttons);
     if (!dialog.open) {
@@ -28,6 +39,11 @@ export function showNotice(text, { label = words.ok, action, mayCancel = false }
     buttons[0].focus();
 }
 
-export function hideNotice() {
-    dialog.close();
+/** Without an `action`, the button only closes the notice. With one, it is the only way on, unless `mayCancel`. */
+export function showNotice(text, { label = words.ok, action, mayCancel = false } = {}) {
+    const notice = { text, buttons: [button(label, action), ...(mayCancel ? [button(words.cancel)] : [])] };
+    if (action !== undefined && !mayCancel) {
+        standing = notice;
+    }
+    show(notice);
 }

@@ -121,6 +121,7 @@ class Upload {
             }
         } finally {
             panel.hidden = true;
+            delete panelText.dataset.text;
             openButton.hidden = true;
         }
     }
@@ -183,6 +184,7 @@ class Upload {
         signal.throwIfAborted();
         showNotice(words.dropRefused(this.#name));
         panelText.textContent = words.uploadWaits;
+        panelText.dataset.text = 'uploadWaits'; // it may stay until the language changes
         progress.hidden = true;
         openButton.hidden = false;
         return new Promise((resolve, reject) => {

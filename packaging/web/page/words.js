@@ -1,4 +1,4 @@
-// The page's sentences, in the browser's language.
+// The page's sentences, in the window's language.
 
 const ENGLISH = {
     keys: 'Keyboard input for Seglens',
@@ -91,10 +91,10 @@ const CHINESE = {
     cancel: '取消',
 };
 
-export const isChinese = navigator.language.startsWith('zh');
-export const words = isChinese ? CHINESE : ENGLISH;
+export let words;
 
-export function translatePage() {
+export function translatePage(isChinese) {
+    words = isChinese ? CHINESE : ENGLISH;
     document.documentElement.lang = isChinese ? 'zh-CN' : 'en';
     for (const element of document.querySelectorAll('[data-text]')) {
         element.textContent = words[element.dataset.text];
@@ -102,6 +102,7 @@ export function translatePage() {
     for (const element of document.querySelectorAll('[data-label]')) {
         element.setAttribute('aria-label', words[element.dataset.label]);
     }
+    dispatchEvent(new Event('translated')); // for the parts that a script has made
 }
 
 export function sizeInWords(bytes) {

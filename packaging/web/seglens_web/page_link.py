@@ -12,6 +12,7 @@ from typing import Any
 
 from aiohttp import WSMsgType, web
 
+from .appearance import Appearance
 from .clipboard import Clipboard
 from .desktop import Desktop
 from .downloads import Downloads
@@ -44,6 +45,7 @@ class PageLink:
         self._outbox: asyncio.Queue[Message] = asyncio.Queue()
 
         program.on_change = self._tell_program
+        program.on_appearance = self._tell_appearance
         downloads.on_offer = self._tell_offers
         downloads.on_file_ready = lambda number: self._tell("download", number=number)
         downloads.on_folder_opened = lambda: self._tell("showOffers")
@@ -87,6 +89,7 @@ class PageLink:
             self._uploads.discard_unfinished()
         self._page = page
         self._outbox = asyncio.Queue()
+        self._tell_appearance()
         self._tell_program()
         self._tell_windows()
         self._tell_offers()
@@ -99,7 +102,7 @@ class PageLink:
         match message:
             case {"kind": "start", "ratio": int(ratio) | float(ratio), "chinese": bool(chinese), "dark": bool(dark),
                   "timeZone": str(time_zone)}:
-                self._program.start(BrowserSettings(ratio, chinese, dark, time_zone))
+                self._program.start(BrowserSettings(ratio, Appearance(chinese, dark), time_zone))
                 self._desktop.scale_title_bars(self._program.ratio)
             case {"kind": "type", "text": str(text)}:
                 await self._text_input.type(text)
@@ -116,6 +119,10 @@ class PageLink:
 
     def _tell_program(self) -> None:
         self._tell("program", state=self._program.state, ratio=self._program.ratio)
+
+    def _tell_appearance(self) -> None:
+        if self._program.appearance is not None:
+            self._tell("appearance", **dataclasses.asdict(self._program.appearance))
 
     def _tell_windows(self) -> None:
         self._tell("windows", windows=[dataclasses.asdict(each) for each in self._windows.windows])

@@ -1,4 +1,5 @@
 """seglens-gui itself. It starts when the first page connects, and again whenever the user asks for it after Quit."""
+import asyncio
 import contextlib
 import os
 import re
@@ -8,12 +9,12 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Literal
 
+from .appearance import Appearance, store_appearance, stored_appearance
 from .processes import Processes
 from .session_folder import SessionFolder
 
 OWN_PROGRAMS = Path(__file__).resolve().parents[1] / "bin"
-STORED_LIGHT_THEME = 1  # ui::Theme, as the window's settings file has it
-STORED_DARK_THEME = 2
+SECONDS_BETWEEN_LOOKS = 0.25
 LEAST_RATIO = 1.0  # Qt draws wrongly below it
 MOST_RATIO = 4.0
 
@@ -23,8 +24,7 @@ State = Literal["new", "running", "closed", "failed"]
 @dataclass(frozen=True)
 class BrowserSettings:
     ratio: float  # pixels of the display for each CSS pixel
-    chinese: bool
-    dark: bool
+    appearance: Appearance
     time_zone: str
 
 
@@ -44,7 +44,9 @@ class Program:
                  paths: list[Path], state_home: Path | None) -> None:
         self.state: State = "new"
         self.ratio = 1.0
+        self.appearance: Appearance | None = None  # until the first start
         self.on_change: Callable[[], None] = lambda: None
+        self.on_appearance: Callable[[], None] = lambda: None
         self._processes = processes
         self._folder = folder
         self._pid: int | None = None
@@ -85,15 +87,20 @@ class Program:
         return files
 
     def _adopt(self, browser: BrowserSettings) -> None:
-        """As stored settings, because the options --lang and --theme would overrule the window's menus."""
         settings = Path(self._environment["XDG_CONFIG_HOME"]) / "seglens/seglens.conf"
-        settings.parent.mkdir(parents=True, exist_ok=True)
-        language = "zh_CN" if browser.chinese else "en"
-        theme = STORED_DARK_THEME if browser.dark else STORED_LIGHT_THEME
-        settings.write_text(f"[General]\nlanguage={language}\ntheme={theme}\n")
+        store_appearance(settings, browser.appearance)
+        self._processes.in_background(self._watch_appearance(settings))
 
         if re.fullmatch(r"[A-Za-z][A-Za-z0-9/_+-]*", browser.time_zone):
             self._environment["TZ"] = browser.time_zone
+
+    async def _watch_appearance(self, settings: Path) -> None:
+        while True:
+            with contextlib.suppress(OSError):  # the page then stays as it is
+                if (appearance := stored_appearance(settings)) != self.appearance:
+                    self.appearance = appearance
+                    self.on_appearance()
+            await asyncio.sleep(SECONDS_BETWEEN_LOOKS)
 
     async def _run(self) -> None:
         process = await self._processes.start(*self._command, env=self._environment, cwd=self._folder.downloads,

@@ -105,7 +105,7 @@ class Routes:
 
     async def _drop(self, request: web.Request) -> web.Response:
         left, top = (min(max(int(request.query[name]), 0), LARGEST_COORDINATE) for name in ("left", "top"))
-        if not await self._link.drop(self._uploads.dropped_paths(number_in(request)), left, top):
+        if not await self._link.drop(await self._uploads.paths_to_drop(number_in(request)), left, top):
             raise web.HTTPConflict()
         self._uploads.keep(number_in(request))
         return web.Response()

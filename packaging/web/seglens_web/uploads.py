@@ -11,11 +11,28 @@ from pathlib import Path
 BYTES_PER_FILE = 4096  # a file takes up to one block more than its size
 LARGEST_INDEX_BYTES = 1 << 31
 SPARE_BYTES = 64 << 20  # for the window's reports and settings
+SAVED_CASE_SUFFIX = ".seglens"  # ui::kSavedCaseSuffix
 
 
 class NoRoom(Exception):
     def __init__(self, free_bytes: int) -> None:
         self.free_bytes = free_bytes
+
+
+def link_missing(sources: list[Path], folder: Path) -> None:
+    """Hard links take no room, and unlike symbolic ones they do not lead out of the folder."""
+    for source in sources:
+        for path in source.iterdir():
+            link = folder / path.name
+            if link.exists() or path.name.lower().endswith(SAVED_CASE_SUFFIX):
+                continue
+            try:
+                if path.is_dir():
+                    shutil.copytree(path, link, copy_function=os.link)
+                else:
+                    os.link(path, link)
+            except OSError:  # a part of a log dir would look damaged; without it, the window asks where it is
+                shutil.rmtree(link, ignore_errors=True)
 
 
 class Uploads:
@@ -25,6 +42,7 @@ class Uploads:
         self._root = root
         self._numbers = itertools.count(1)
         self._unfinished: dict[int, Path] = {}
+        self._kept: list[Path] = []
 
     def begin(self, size: int, file_count: int) -> int:
         room = self._free_bytes() - file_count * BYTES_PER_FILE
@@ -60,12 +78,19 @@ class Uploads:
         # Seglens judges retention and copies of running brokers by these times.
         os.utime(place, ns=(modified_ms * 1_000_000, modified_ms * 1_000_000))
 
-    def dropped_paths(self, number: int) -> list[Path]:
-        return sorted(self._unfinished[number].iterdir())
+    async def paths_to_drop(self, number: int) -> list[Path]:
+        """A saved case expects its files beside it. So it gets the earlier uploads there, the latest of each name."""
+        folder = self._unfinished[number]
+        paths = sorted(folder.iterdir())
+        saved_cases = [path for path in paths if path.name.lower().endswith(SAVED_CASE_SUFFIX)]
+        if saved_cases:
+            await asyncio.to_thread(link_missing, self._kept[::-1], folder)
+        return saved_cases or paths
 
     def keep(self, number: int) -> None:
         """The window has the files now, so they stay as they are until the session ends."""
-        self._unfinished.pop(number, None)
+        if folder := self._unfinished.pop(number, None):
+            self._kept.append(folder)
 
     def discard(self, number: int) -> None:
         if folder := self._unfinished.pop(number, None):
