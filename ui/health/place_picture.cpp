@@ -150,6 +150,7 @@ PlacePicture::PlacePicture(QWidget* parent)
     });
     setObjectName(QStringLiteral("health.place"));
     setGround(this, Tint::Base);
+    onEvent(this, {QEvent::Polish, QEvent::LanguageChange}, [this] { setAccessibleName(tr("Close-up of the bytes")); });
     onToolTip(this, [this](const QPoint& point) {
         const core::PlaceCell* const cell = cellAt(point);
         return cell == nullptr ? QString()
@@ -161,7 +162,6 @@ PlacePicture::PlacePicture(QWidget* parent)
 void PlacePicture::setPlace(core::MarkedPlace place)
 {
     place_ = std::move(place);
-    setAccessibleName(tr("Close-up of the bytes"));
     update();
 }
 

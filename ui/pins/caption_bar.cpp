@@ -46,6 +46,7 @@ CaptionBar::CaptionBar(const ViewContext& context, const Pin& pin, QWidget* wind
     connect(report, &QPushButton::clicked, context.actions.action(QStringLiteral("file.report")), &QAction::trigger,
             Qt::QueuedConnection);
     connect(caption, &QLineEdit::textChanged, pins, [pins, pin](const QString& text) { pins->setCaption(pin, text); });
+    onEvent(this, {QEvent::LanguageChange}, [this] { finish(); }); // the user has turned to something else
     keepEscape(caption);
     onKey(caption, [this](const QKeyEvent& key) {
         const bool ends = key.key() == Qt::Key_Escape || key.key() == Qt::Key_Return || key.key() == Qt::Key_Enter;

@@ -82,6 +82,11 @@ PlanView::PlanView(const ViewContext& context, QWidget* parent)
     connectDocument();
     connectActions();
     startAnew();
+    onEvent(this, {QEvent::LanguageChange}, [this] {
+        if (state() == State::Failed && plan() == nullptr) { // the reason is kept in words
+            makePlan();
+        }
+    });
     afterRestyle(this, [this] {
         page_->strips().setPlaces(placesOf(facts_.planned));
         refresh();
@@ -94,7 +99,7 @@ void PlanView::buildBytesPane()
     bytes_->hide();
     bytes_->offerPin(context_);
     QToolButton* const close = newIconButton(bytes_, "close", "plan.hideBytes", [this] { leave(); });
-    setName(close, tr("Close"));
+    onEvent(close, {QEvent::Polish, QEvent::LanguageChange}, [close] { setName(close, tr("Close")); });
     bytes_->toolbar().addWidget(close);
     page_->addPane(bytes_);
 
@@ -260,7 +265,9 @@ void PlanView::showEvent(QShowEvent* event)
 /// Never a button: the Enter that opened the page may be pressed once too often.
 void PlanView::focusFiles()
 {
-    QWidget* next = page_->files().isHidden() ? static_cast<QWidget*>(page_) : &page_->files();
+    // From the top, Tab passes the ways to avoid a loss before it comes to the button that accepts it.
+    const bool startsAtTop = page_->files().isHidden() || !page_->content().offers.empty();
+    QWidget* next = startsAtTop ? static_cast<QWidget*>(page_) : &page_->files();
     if (!page_->topicId().isHidden() && (way().topicId.empty() || page_->topicId().field()->hasFocus())) {
         next = page_->topicId().field();
     }

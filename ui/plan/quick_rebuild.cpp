@@ -188,7 +188,7 @@ RebuildOffer QuickRebuild::offerForAll() const
     return offer.ids == ids ? offer : RebuildOffer();
 }
 
-void QuickRebuild::tell(std::optional<core::ChangeRecord> rebuilt, const QString& outcome, bool failed)
+void QuickRebuild::tell(std::optional<core::ChangeRecord> rebuilt, const std::function<QString()>& outcome, bool failed)
 {
     rebuilt_ = std::move(rebuilt);
     outcome_ = outcome;
@@ -222,7 +222,8 @@ void QuickRebuild::start(std::set<std::string> ids)
                 self->forget();
                 self->context_.pages.planRepair(request);
             } else if (isShown) {
-                self->tell(done.change, rebuildOutcomeText(done), done.failure.has_value());
+                self->tell(
+                    done.change, [done] { return rebuildOutcomeText(done); }, done.failure.has_value());
             }
             if (done.change) {
                 reloadAfter(document, *done.change);
@@ -242,10 +243,12 @@ void QuickRebuild::undo()
                       return;
                   }
                   if (result) {
-                      self->tell(std::nullopt, tr("The rebuild was undone."), /*failed=*/false);
+                      self->tell(
+                          std::nullopt, [] { return tr("The rebuild was undone."); }, /*failed=*/false);
                   } else {
-                      self->tell(change, tr("Undo failed: %1.").arg(reasonText(result.error())),
-                                 /*failed=*/true);
+                      self->tell(
+                          change, [error = result.error()] { return tr("Undo failed: %1.").arg(reasonText(error)); },
+                          /*failed=*/true);
                   }
               });
 }

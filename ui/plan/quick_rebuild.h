@@ -36,7 +36,7 @@ public:
     bool canUndo() const { return rebuilt_.has_value(); }
     void undo();
     /// How the last rebuild or undo of this partition ended; may be empty.
-    QString outcome() const { return outcome_; }
+    QString outcome() const { return outcome_ ? outcome_() : QString(); }
     bool hasFailed() const { return failed_; }
 
 signals:
@@ -45,14 +45,14 @@ signals:
 private:
     RebuildOffer offerAmong(std::set<std::string> ids) const;
     /// Stores the state and announces it.
-    void tell(std::optional<core::ChangeRecord> rebuilt, const QString& outcome, bool failed);
+    void tell(std::optional<core::ChangeRecord> rebuilt, const std::function<QString()>& outcome, bool failed);
     void forget() { tell({}, {}, /*failed=*/false); }
 
     ViewContext context_;
     std::function<void()> redirected_;
     std::optional<core::ChangeRecord> rebuilt_; // while it is the last change
     std::string path_;                          // of the partition that it is about
-    QString outcome_;
+    std::function<QString()> outcome_;          // words it in the language of now
     bool failed_ = false;
 };
 

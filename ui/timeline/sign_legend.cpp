@@ -8,6 +8,7 @@
 #include "ui/widgets/fonts.h"
 #include "ui/widgets/icons.h"
 #include "ui/widgets/style_paint.h"
+#include "ui/widgets/widgets.h"
 
 namespace ui {
 
@@ -23,6 +24,12 @@ SignLegend::SignLegend(QWidget* parent)
     : QWidget(parent)
 {
     setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Preferred);
+    onEvent(this, {QEvent::LanguageChange}, [this] {
+        for (Entry& entry : entries_) {
+            entry.text = entry.harm ? harmName(*entry.harm) : entry.text; // the caller words the others
+        }
+        setEntries(entries_);
+    });
 }
 
 void SignLegend::setHarms(std::span<const core::HarmedRange> ranges)

@@ -90,7 +90,7 @@ void BarActions::tellOfRebuild()
 {
     const QString id = QStringLiteral("rebuild");
     if (rebuild_->hasFailed()) {
-        window_.banner()->show({.id = id, .text = rebuild_->outcome()});
+        window_.banner()->tell([this, id] { return Banner::Message{.id = id, .text = rebuild_->outcome()}; });
     } else {
         window_.banner()->remove(id);
     }

@@ -181,6 +181,11 @@ Workspace::Workspace(std::unique_ptr<Document> document, ActionRegistry& actions
     onEvent(this, {QEvent::LanguageChange}, [this] {
         refreshTabs();
         refreshState();
+        for (QAbstractButton* const button : tabs_->findChildren<QAbstractButton*>()) {
+            if (!button->toolTip().isEmpty()) { // Qt words that of a tab's cross only once
+                button->setToolTip(tr("Close Tab"));
+            }
+        }
     });
     onEvent(this, {QEvent::FontChange}, [this] {
         setTimelineFull(timelineFull_);
