@@ -44,6 +44,7 @@
 #include "ui/widgets/help_topic.h"
 #include "ui/widgets/icons.h"
 #include "ui/widgets/language.h"
+#include "ui/widgets/tab_order.h"
 #include "ui/widgets/widgets.h"
 #include "ui/widgets/words.h"
 #include "ui/window/bar_actions.h"
@@ -830,6 +831,11 @@ bool MainWindow::event(QEvent* event)
         }
     }
     return QMainWindow::event(event);
+}
+
+bool MainWindow::focusNextPrevChild(bool next)
+{
+    return focusNeighbour(*this, next) || QMainWindow::focusNextPrevChild(next);
 }
 
 void MainWindow::resizeEvent(QResizeEvent* event)

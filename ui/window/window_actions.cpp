@@ -31,6 +31,7 @@
 #include "ui/widgets/banner.h"
 #include "ui/widgets/item_menu.h"
 #include "ui/widgets/language.h"
+#include "ui/widgets/tab_order.h"
 #include "ui/widgets/widgets.h"
 #include "ui/widgets/words.h"
 #include "ui/window/go_field.h"
@@ -73,12 +74,8 @@ void focusInto(QWidget* pane)
         pane->setFocus(Qt::TabFocusReason);
         return;
     }
-    for (QWidget* next = pane->nextInFocusChain(); next != nullptr && next != pane; next = next->nextInFocusChain()) {
-        if (pane->isAncestorOf(next) && next->isVisible() && next->isEnabled() &&
-            (next->focusPolicy() & Qt::TabFocus)) {
-            next->setFocus(Qt::TabFocusReason);
-            return;
-        }
+    if (const QWidgetList stops = tabStopsIn(*pane); !stops.isEmpty()) {
+        stops.front()->setFocus(Qt::TabFocusReason);
     }
 }
 
