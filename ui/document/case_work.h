@@ -35,7 +35,8 @@ struct CaseWork {
     core::StartOptions::Source source = core::StartOptions::Source::Auto;
     std::uint64_t rootsOfSource = 0;
 
-    QMap<QString, Pin> pins = {}; // by id
+    QMap<QString, Pin> pins = {};      // by id
+    QStringList movedPinSettings = {}; // of Seglens 0.8 and earlier, whose pins are among these now
     QString ticket = {};
     QString note = {};
     QString zone = {};                    // its name in the IANA database; empty: as in the settings

@@ -7,28 +7,29 @@
 
 #include "ui/document/demo.h"
 #include "ui/document/document.h"
-#include "ui/document/stored_settings.h"
 #include "ui/document/work_store.h"
 
 namespace ui {
 
 namespace {
 
-/// The user may have worked on the same files already, and must lose nothing of that.
+/// The user may have worked on the same files already, and loses nothing of that. Where only one can hold, as with the
+/// settings or the ticket, the user's own does.
 void mergeSavedWork(CaseWork& own, const CaseWork& saved)
 {
-    CaseWork added = saved;
-    added.pins.insert(own.pins);
-    own.pins = added.pins;
-    own.copies.insert(saved.copies);
-
-    if (!saved.choices.isEmpty()) {
-        added.choices.pastedLog = own.choices.pastedLog;
-        own.choices = added.choices;
+    for (const Pin& pin : saved.pins) {
+        if (!own.pins.contains(pin.id)) {
+            own.pins.insert(pin.id, pin);
+        }
     }
-    own.ticket = saved.ticket.isEmpty() ? own.ticket : saved.ticket;
-    own.zone = saved.zone.isEmpty() ? own.zone : saved.zone;
+    for (auto each = saved.copies.begin(); each != saved.copies.end(); ++each) {
+        own.copies[each.key()] += each.value();
+        own.copies[each.key()].removeDuplicates();
+    }
 
+    own.choices = own.choices.isEmpty() ? saved.choices : own.choices;
+    own.ticket = own.ticket.isEmpty() ? saved.ticket : own.ticket;
+    own.zone = own.zone.isEmpty() ? saved.zone : own.zone;
     if (saved.note.contains(own.note)) {
         own.note = saved.note;
     } else if (!own.note.contains(saved.note)) {
@@ -61,16 +62,18 @@ void KeptWork::edit(const WorkEdit& change)
     emit changed();
 }
 
-/// Calls `then` once the change is on disk.
-void KeptWork::store(const WorkEdit& change, const std::function<void()>& then)
+QString KeptWork::storedKey() const
+{
+    return isStored_ ? pathPartOfKey(key_) : QString();
+}
+
+void KeptWork::store(const WorkEdit& change)
 {
     if (isInMemory_) {
         return;
     }
-    editStoredWork(key_, change, [self = QPointer<KeptWork>(this), then](const core::Status& written) {
-        if (written && then) {
-            then();
-        } else if (!written) { // posted to the application, since the document may be gone
+    editStoredWork(key_, change, [self = QPointer<KeptWork>(this)](const core::Status& written) {
+        if (!written) { // posted to the application, since the document may be gone
             QMetaObject::invokeMethod(qApp, [self, error = written.error()] {
                 if (self != nullptr) {
                     emit self->storingFailed(error);
@@ -120,50 +123,68 @@ RecallRequest KeptWork::recallRequest() const
     return {.paths = document_.paths(), .readsStore = !isInMemory_};
 }
 
-QStringList KeptWork::adopt(RecalledWork recalled)
+QStringList KeptWork::adopt(const RecalledWork& recalled)
 {
+    isRecalled_ = true;
     if (!isContinued_) {
         key_ = recalled.key;
         notes_ = recalled.notes;
         isStored_ = recalled.work.has_value() || notes_.failure.has_value();
-        work_ = std::move(recalled.work).value_or(CaseWork());
+        work_ = recalled.work.value_or(CaseWork());
+        mergeSaved(recalled.clusterIds);
         notes_.hasChoices = !work_.choices.isEmpty();
-    }
-    isRecalled_ = true;
-
-    if (saved_) {
-        const auto isOpen = [&recalled](const QString& id) { return recalled.clusterIds.contains(id); };
-        const bool canTell = !clusterIdsOfSaved_.isEmpty() && !recalled.clusterIds.isEmpty();
-        notes_.isSavedOfOtherCluster = canTell && std::ranges::none_of(clusterIdsOfSaved_, isOpen);
-        if (!notes_.isSavedOfOtherCluster) {
-            edit([saved = *saved_](CaseWork& work) { mergeSavedWork(work, saved); });
-        }
     }
     for (const WorkEdit& change : std::exchange(earlyEdits_, {})) {
         edit(change);
     }
+    moveOldPins(recalled);
 
-    if (!recalled.oldPins.isEmpty()) {
-        const WorkEdit addOldPins = [pins = recalled.oldPins](CaseWork& work) { work.pins.insert(pins); };
-        addOldPins(work_);
-        store(addOldPins, [settings = recalled.settingsOfOldPins] { storeSettings({}, settings); });
-    }
     if (isStored_) {
         emit stored();
     }
     emit changed();
+    return choosePaths(recalled.isOfFiles);
+}
 
-    // One path by itself stands for its case. Of several, the user has said just now which belong to it.
-    const QStringList opened = document_.paths();
-    const bool standsForCase = opened.size() == 1 && !isContinued_ && !std::exchange(saved_, {});
-    if (standsForCase) {
-        return opened + notes_.addedPaths;
+void KeptWork::mergeSaved(const QStringList& clusterIds)
+{
+    const auto isOpen = [&clusterIds](const QString& id) { return clusterIds.contains(id); };
+    const bool canTell = !clusterIdsOfSaved_.isEmpty() && !clusterIds.isEmpty();
+    notes_.isSavedOfOtherCluster = canTell && std::ranges::none_of(clusterIdsOfSaved_, isOpen);
+    if (saved_ && !notes_.isSavedOfOtherCluster) {
+        edit([saved = *saved_](CaseWork& work) { mergeSavedWork(work, saved); });
     }
-    notes_.addedPaths.clear();
-    if (recalled.isOfFiles && (opened.size() > 1 || !work_.paths.isEmpty())) {
-        edit([opened](CaseWork& work) { work.paths = opened; });
+}
+
+/// Their settings stay, because a partition is also a part of other cases, such as that of the folder above.
+void KeptWork::moveOldPins(const RecalledWork& recalled)
+{
+    for (auto each = recalled.oldPins.begin(); each != recalled.oldPins.end(); ++each) {
+        if (!work_.movedPinSettings.contains(each.key())) {
+            edit([setting = each.key(), pins = each.value()](CaseWork& work) {
+                work.pins.insert(pins);
+                work.movedPinSettings.push_back(setting);
+            });
+        }
     }
-    return opened;
+}
+
+/// One path by itself stands for its whole case, and so does a saved case. With several paths, the user has said just
+/// now which belong to it.
+QStringList KeptWork::choosePaths(bool isOfFiles)
+{
+    QStringList paths = document_.paths();
+    const bool namesSeveral = paths.size() > 1;
+    if (namesSeveral && !saved_) {
+        notes_.addedPaths.clear();
+    }
+    notes_.addedPaths.removeIf([&paths](const QString& added) { return paths.contains(added); });
+    paths += notes_.addedPaths;
+
+    if (namesSeveral && isOfFiles && !notes_.isSavedOfOtherCluster) {
+        edit([paths](CaseWork& work) { work.paths = paths; });
+    }
+    return paths;
 }
 
 } // namespace ui

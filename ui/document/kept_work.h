@@ -25,8 +25,8 @@ public:
     void edit(const WorkEdit& change);
 
     bool isRecalled() const { return isRecalled_; }
-    /// Under which it is stored. Empty while nothing is.
-    QString storedKey() const { return isStored_ ? key_ : QString(); }
+    /// For forgetStoredWork(). Empty while nothing is stored.
+    QString storedKey() const;
     /// What recalling found, without the work itself.
     const RecallNotes& notes() const { return notes_; }
 
@@ -55,11 +55,14 @@ private:
     /// For the job that opens the files.
     RecallRequest recallRequest() const;
     /// Returns the paths that belong to the case, which may be more than the document has opened.
-    QStringList adopt(RecalledWork recalled);
+    QStringList adopt(const RecalledWork& recalled);
+    void mergeSaved(const QStringList& clusterIds);
+    void moveOldPins(const RecalledWork& recalled);
+    QStringList choosePaths(bool isOfFiles);
     void stateSource(core::StartOptions::Source source, std::uint64_t identityOfRoots);
     /// A new copy at the same path may have been taken in another way than the one that the user was asked about.
     void dropOutdatedSource(std::uint64_t identityOfRoots);
-    void store(const WorkEdit& change, const std::function<void()>& then = {});
+    void store(const WorkEdit& change);
 
     Document& document_;
     CaseWork work_;

@@ -1,9 +1,11 @@
 #include "ui/document/recalled_work.h"
 
 #include <QCryptographicHash>
+#include <QDateTime>
 #include <QDir>
 #include <QFileInfo>
 
+#include "core/io/path_status.h"
 #include "core/storage/open/open_input.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
@@ -16,15 +18,26 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+/// For files that name no cluster, such as a server.log or a lone partition. The next customer's are often put at the
+/// same path, and must get neither the ticket nor the consent. A folder stays the same while files in it are repaired.
+QString identityOfPath(const QString& path)
+{
+    const QFileInfo found(path);
+    const core::FileStamp stamp = core::stampOf(encodedName(path));
+    return found.isDir() ? u"%1 %2"_s.arg(stamp.inode).arg(found.birthTime().toMSecsSinceEpoch())
+                         : u"%1 %2 %3"_s.arg(stamp.size).arg(stamp.mtimeSeconds).arg(stamp.mtimeNanoseconds);
+}
+
 /// The keys under which work on these files may be stored. New work gets the first.
 QStringList keysOfCase(const QString& first, const Glance* glance)
 {
-    if (glance == nullptr) {
-        return {workKeyOf(first, {})};
-    }
+    const QString path = glance != nullptr ? pathOfCase(first, *glance) : first;
+    QStringList identities = glance != nullptr ? clusterIdsOf(*glance) : QStringList();
+    identities.push_back(identityOfPath(path)); // the work may have begun with a server log alone
+
     QStringList keys;
-    for (const QString& clusterId : clusterIdsOf(*glance) + QStringList{QString()}) {
-        keys.push_back(workKeyOf(pathOfCase(first, *glance), clusterId));
+    for (const QString& identity : identities) {
+        keys.push_back(workKeyOf(path, identity));
     }
     return keys;
 }
@@ -70,8 +83,7 @@ void findOldPins(const QStringList& paths, const Glance& glance, RecalledWork& r
             Pin pin = pinOfSetting(entry.value().toMap());
             pin.id = name.sliced(prefix.size()) + u'-' + entry.key(); // its own is unique only within the setting
             pin.location = locationOfPins(paths, directory, dir);
-            recalled.oldPins.insert(pin.id, pin);
-            recalled.settingsOfOldPins.push_back(name);
+            recalled.oldPins[name].insert(pin.id, pin);
         }
     };
 

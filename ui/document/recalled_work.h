@@ -29,9 +29,8 @@ struct RecalledWork {
     bool isOfFiles = false; // rather than of stored results
     QStringList clusterIds = {};
 
-    /// Seglens 0.8 and earlier kept the pins of each partition in a setting.
-    QMap<QString, Pin> oldPins = {};
-    QStringList settingsOfOldPins = {};
+    /// Seglens 0.8 and earlier kept the pins of each partition in a setting. By its name, and then by id.
+    QMap<QString, QMap<QString, Pin>> oldPins = {};
 };
 
 /// `glance` is null for stored results. It blocks.

@@ -22,8 +22,6 @@ namespace {
 
 constexpr QLatin1StringView kWorkFormat("seglens-case");
 constexpr int kWorkVersion = 1;
-/// Qt needs about a hundred bytes for each value, however short it is in the file.
-constexpr qsizetype kMostJsonValues = 1'000'000;
 
 using StartKind = core::StartOptions::Kind;
 using StatedSource = core::StartOptions::Source;
@@ -82,7 +80,7 @@ core::Status applyJsonSettings(core::Settings& settings, const QJsonObject& valu
     return core::Done{};
 }
 
-/// Each value is checked as if it had been typed.
+/// The values of the settings that Seglens computes with are checked for their ranges.
 core::Result<core::Settings> settingsOfJson(const QJsonObject& json)
 {
     core::Settings settings;
@@ -140,14 +138,10 @@ core::Result<CaseChoices> choicesOfJson(const QJsonObject& json)
 
 core::Result<QJsonObject> parseWorkJson(const QByteArray& text)
 {
-    if (text.count(',') + text.count('[') + text.count('{') > kMostJsonValues) {
-        return core::makeError(core::Errc::Malformed, TR("it has more than a million values"));
-    }
-
     QJsonParseError fault;
     const QJsonObject json = QJsonDocument::fromJson(text, &fault).object();
     if (fault.error != QJsonParseError::NoError && text.left(4096).contains(kWorkFormat.data())) {
-        return core::makeError(core::Errc::Malformed, TR("it is damaged or incomplete at position %1"),
+        return core::makeError(core::Errc::Malformed, TR("it is corrupt or incomplete at position %1"),
                                {core::arg::byte(fault.offset)});
     }
     if (json[u"format"].toString() != kWorkFormat || json[u"version"].toInt() < 1) {
@@ -158,6 +152,32 @@ core::Result<QJsonObject> parseWorkJson(const QByteArray& text)
                                {core::arg::number(json[u"version"].toInt())});
     }
     return json;
+}
+
+core::Result<WorkFile> workOfJson(const QByteArray& text)
+{
+    ASSIGN_OR_RETURN(const QJsonObject whole, parseWorkJson(text));
+    const QJsonObject json = whole[u"work"].toObject();
+
+    CaseWork work{.paths = stringsOfArray(json[u"paths"]),
+                  .source = statedSourceNames().key(json[u"source"].toString(), StatedSource::Auto),
+                  .rootsOfSource = json[u"rootsOfSource"].toString().toULongLong(nullptr, 16),
+                  .movedPinSettings = stringsOfArray(json[u"movedPinSettings"]),
+                  .ticket = json[u"ticket"].toString(),
+                  .note = json[u"note"].toString(),
+                  .zone = json[u"zone"].toString(),
+                  .allowsContentsInFigures = json[u"allowsContentsInFigures"].toBool()};
+    ASSIGN_OR_RETURN(work.choices, choicesOfJson(json[u"choices"].toObject()));
+
+    const QJsonObject copies = json[u"copies"].toObject();
+    for (auto each = copies.begin(); each != copies.end(); ++each) {
+        work.copies.insert(each.key(), stringsOfArray(*each));
+    }
+    const QJsonObject pins = json[u"pins"].toObject();
+    for (auto each = pins.begin(); each != pins.end(); ++each) {
+        work.pins.insert(each.key(), pinOfJson(each->toObject()))->id = each.key();
+    }
+    return WorkFile{std::move(work), stringsOfArray(json[u"clusterIds"])};
 }
 
 } // namespace
@@ -182,6 +202,7 @@ QByteArray jsonOfWork(const WorkFile& file)
                               {u"source"_s, statedSourceNames().value(work.source)},
                               {u"rootsOfSource"_s, QString::number(work.rootsOfSource, 16)},
                               {u"pins"_s, pins},
+                              {u"movedPinSettings"_s, QJsonArray::fromStringList(work.movedPinSettings)},
                               {u"ticket"_s, work.ticket},
                               {u"note"_s, work.note},
                               {u"zone"_s, work.zone},
@@ -189,32 +210,7 @@ QByteArray jsonOfWork(const WorkFile& file)
     return QJsonDocument({{u"format"_s, kWorkFormat}, {u"version"_s, kWorkVersion}, {u"work"_s, content}}).toJson();
 }
 
-core::Result<WorkFile> workOfJson(const QByteArray& text)
-{
-    ASSIGN_OR_RETURN(const QJsonObject whole, parseWorkJson(text));
-    const QJsonObject json = whole[u"work"].toObject();
-
-    CaseWork work{.paths = stringsOfArray(json[u"paths"]),
-                  .source = statedSourceNames().key(json[u"source"].toString(), StatedSource::Auto),
-                  .rootsOfSource = json[u"rootsOfSource"].toString().toULongLong(nullptr, 16),
-                  .ticket = json[u"ticket"].toString(),
-                  .note = json[u"note"].toString(),
-                  .zone = json[u"zone"].toString(),
-                  .allowsContentsInFigures = json[u"allowsContentsInFigures"].toBool()};
-    ASSIGN_OR_RETURN(work.choices, choicesOfJson(json[u"choices"].toObject()));
-
-    const QJsonObject copies = json[u"copies"].toObject();
-    for (auto each = copies.begin(); each != copies.end(); ++each) {
-        work.copies.insert(each.key(), stringsOfArray(*each));
-    }
-    const QJsonObject pins = json[u"pins"].toObject();
-    for (auto each = pins.begin(); each != pins.end(); ++each) {
-        work.pins.insert(each.key(), pinOfJson(each->toObject()))->id = each.key();
-    }
-    return WorkFile{std::move(work), stringsOfArray(json[u"clusterIds"])};
-}
-
-core::Result<WorkFile> readWorkFile(const QString& path, qint64 mostBytes)
+core::Result<WorkFile> readWorkFile(const QString& path, const WorkLimits& limits)
 {
     if (const QFileInfo found(path); found.exists() && !found.isFile()) { // reading a pipe could take for ever
         return core::makeError(core::Errc::Malformed, TR("it is not a case that Seglens saved"));
@@ -223,10 +219,16 @@ core::Result<WorkFile> readWorkFile(const QString& path, qint64 mostBytes)
     if (!file.open(QIODevice::ReadOnly)) {
         return core::makeError(core::Errc::Io, "%1", {core::arg::words(file.errorString().toStdString())});
     }
-    if (file.size() > mostBytes) {
-        return core::makeError(core::Errc::Refused, TR("it is larger than %1"), {core::arg::size(mostBytes)});
+    if (file.size() > limits.bytes) {
+        return core::makeError(core::Errc::Refused, TR("it is larger than %1"), {core::arg::size(limits.bytes)});
     }
-    return workOfJson(file.read(file.size()));
+
+    const QByteArray text = file.read(file.size());
+    if (text.count(',') + text.count('[') + text.count('{') > limits.values) {
+        return core::makeError(core::Errc::Refused, TR("it has more than %1 values"),
+                               {core::arg::count(limits.values)});
+    }
+    return workOfJson(text);
 }
 
 } // namespace ui

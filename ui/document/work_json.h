@@ -15,10 +15,12 @@ struct WorkFile {
 
 QByteArray jsonOfWork(const WorkFile& file);
 
-/// The text may be damaged or forged. Figures and paths are taken as they are, so the caller judges them.
-core::Result<WorkFile> workOfJson(const QByteArray& text);
+struct WorkLimits {
+    qint64 bytes = 0;
+    qint64 values = INT64_MAX; // Qt needs about a hundred bytes for each, however short it is in the file
+};
 
-/// Refuses a larger file than `mostBytes`, and anything that is no regular file. It blocks.
-core::Result<WorkFile> readWorkFile(const QString& path, qint64 mostBytes);
+/// The file may be corrupt or forged. Figures and paths are taken as they are, so the caller judges them. It blocks.
+core::Result<WorkFile> readWorkFile(const QString& path, const WorkLimits& limits);
 
 } // namespace ui

@@ -13,6 +13,7 @@
 #include <mutex>
 #include <vector>
 
+#include "ui/document/stored_settings.h"
 #include "ui/document/work_json.h"
 
 namespace ui {
@@ -44,10 +45,15 @@ struct WorkWriter {
     QThreadPool thread;
 };
 
+QString folderOfAllWork()
+{
+    return QFileInfo(QSettings().fileName()).dir().filePath(u"cases"_s);
+}
+
 /// Each case has a folder, so that forgetting it also removes what a killed write has left.
 QDir folderOfWork(const QString& key)
 {
-    return {QFileInfo(QSettings().fileName()).dir().filePath(u"cases/"_s + key)};
+    return {folderOfAllWork() + u'/' + key};
 }
 
 core::Result<std::optional<CaseWork>> readWorkIn(const QDir& folder)
@@ -56,7 +62,7 @@ core::Result<std::optional<CaseWork>> readWorkIn(const QDir& folder)
     if (!QFileInfo::exists(path)) {
         return std::optional<CaseWork>();
     }
-    ASSIGN_OR_RETURN(WorkFile file, readWorkFile(path, kMostStoredWorkBytes));
+    ASSIGN_OR_RETURN(WorkFile file, readWorkFile(path, {kMostStoredWorkBytes}));
     return std::optional(std::move(file.work));
 }
 
@@ -68,9 +74,8 @@ core::Status writeEditsIn(const QDir& folder, const std::vector<WaitingEdit>& ed
                                {core::arg::path(folder.path().toStdString())});
     };
 
-    const QString allCases = QFileInfo(folder.path()).path();
     const bool isPrivate =
-        folder.mkpath(folder.path()) && QFile::setPermissions(allCases, kOwnerOnly | QFile::ExeOwner);
+        folder.mkpath(folder.path()) && QFile::setPermissions(folderOfAllWork(), kOwnerOnly | QFile::ExeOwner);
     QLockFile lock(folder.filePath(u"lock"_s));
     if (!isPrivate || !lock.tryLock(kWorkLockWaitMs)) {
         return failure();
@@ -103,10 +108,17 @@ void writeWaitingEdits(const QString& key)
 
 } // namespace
 
-QString workKeyOf(const QString& path, const QString& clusterId)
+QString workKeyOf(const QString& path, const QString& identity)
 {
-    const QString name = QDir::cleanPath(path) + u'\n' + clusterId;
-    return QString::fromLatin1(QCryptographicHash::hash(name.toUtf8(), QCryptographicHash::Sha1).toHex());
+    const auto hashOf = [](const QString& text) {
+        return QString::fromLatin1(QCryptographicHash::hash(text.toUtf8(), QCryptographicHash::Sha1).toHex());
+    };
+    return hashOf(QDir::cleanPath(path)) + u'/' + hashOf(identity);
+}
+
+QString pathPartOfKey(const QString& key)
+{
+    return key.section(u'/', 0, 0);
 }
 
 core::Result<std::optional<CaseWork>> readStoredWork(const QString& key)
@@ -130,9 +142,18 @@ void editStoredWork(const QString& key, WorkEdit edit, std::function<void(const 
     }
 }
 
-void forgetStoredWork(const QString& key, std::function<void(bool)> done)
+void forgetStoredWork(const QString& pathPart, std::function<void(bool)> done)
 {
-    WorkWriter::instance().thread.start([key, done = std::move(done)] { done(folderOfWork(key).removeRecursively()); });
+    WorkWriter::instance().thread.start([pathPart, done = std::move(done)] {
+        QDir folder = folderOfWork(pathPart);
+        for (const QString& each : folder.entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
+            // The pins of earlier versions would otherwise move into the case again.
+            if (const auto work = readWorkIn(folder.filePath(each)); work && work.value()) {
+                storeSettings({}, work.value()->movedPinSettings);
+            }
+        }
+        done(folder.removeRecursively());
+    });
 }
 
 void waitForStoredWork()

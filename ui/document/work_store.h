@@ -12,8 +12,10 @@
 
 namespace ui {
 
-/// The case of these files. Another cluster's files may be put at the same path later, so that is part of it.
-QString workKeyOf(const QString& path, const QString& clusterId);
+/// Other files may be put at the same path later. `identity` tells them apart.
+QString workKeyOf(const QString& path, const QString& identity);
+/// What all keys of one path have in common.
+QString pathPartOfKey(const QString& key);
 
 /// With all edits so far. Nothing if there is none. It blocks.
 core::Result<std::optional<CaseWork>> readStoredWork(const QString& key);
@@ -21,8 +23,9 @@ core::Result<std::optional<CaseWork>> readStoredWork(const QString& key);
 /// Returns at once. `done` is called on the writing thread.
 void editStoredWork(const QString& key, WorkEdit edit, std::function<void(const core::Status&)> done);
 
-/// Returns at once. `done` is called on the writing thread, with whether all of it is gone.
-void forgetStoredWork(const QString& key, std::function<void(bool)> done);
+/// Of all files that have lain at one path. Returns at once. `done` is called on the writing thread, with whether all
+/// of it is gone.
+void forgetStoredWork(const QString& pathPart, std::function<void(bool)> done);
 
 /// For the end of the program.
 void waitForStoredWork();

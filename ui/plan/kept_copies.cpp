@@ -5,6 +5,7 @@
 #include "core/io/path.h"
 #include "core/remedy/repair/planner/offered_repairs.h"
 #include "core/report/plan/plan_summary.h"
+#include "ui/document/change_work.h"
 #include "ui/document/kept_work.h"
 #include "ui/document/names.h"
 
@@ -60,6 +61,7 @@ std::vector<std::string> keptCopies(const Document& document, std::span<const co
         }
     }
     paths.removeDuplicates();
+    paths.removeAll(decodedName(pathOnDisk(document))); // it was a copy for another broker
 
     std::vector<std::string> copies;
     std::ranges::transform(paths, std::back_inserter(copies), encodedName);

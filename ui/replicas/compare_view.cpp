@@ -100,7 +100,11 @@ CompareView::CompareView(const ViewContext& context, QWidget* parent)
     setFocusProxy(panel_);
     panel_->offerPin(context, [this] { return other_; });
     connect(&Pins::of(context.document), &Pins::comparisonWanted, this, [this](const Pin& pin) {
-        compareWith(pin.comparedPath.isEmpty() ? pin.comparedWith : pin.comparedPath);
+        // Any other name would be opened as a path, and the pin may come from a forged case.
+        const bool isOfCase = context_.document.caseMap().find(encodedName(pin.comparedWith)) != nullptr;
+        if (isOfCase || !pin.comparedPath.isEmpty()) {
+            compareWith(isOfCase ? pin.comparedWith : pin.comparedPath);
+        }
         pinned_ = pin.place.offset;
     });
 

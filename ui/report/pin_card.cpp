@@ -4,6 +4,7 @@
 #include <QPlainTextEdit>
 #include <QPushButton>
 
+#include "ui/jobs/job.h"
 #include "ui/pins/figure_picture.h"
 #include "ui/report/pin_actions.h"
 #include "ui/widgets/elided_label.h"
@@ -73,14 +74,25 @@ QWidget* PinCard::makeWarning()
     return warning;
 }
 
+void PinCard::drawThumbnail(const std::string& svg)
+{
+    const int width = qRound((picture_->width() - 6) * devicePixelRatioF());
+    auto* const job = new Job<QImage>(
+        {}, [svg, width](const core::RunContext&) { return figureImage(svg, width); }, this);
+    connect(job, &JobHandle::finished, this, [this, job] {
+        thumbnail_ = job->outcome() ? job->outcome().value() : QImage();
+        thumbnail_.setDevicePixelRatio(devicePixelRatioF());
+        update();
+    });
+}
+
 void PinCard::present(const Pin& pin, std::optional<int> number)
 {
     pin_ = pin;
     number_ = number;
     const core::PinFigure figure = shownFigure(pin);
-    if (thumbnail_.isNull() && !figure.svg.empty()) {
-        thumbnail_ = figureImage(figure.svg, qRound((picture_->width() - 6) * devicePixelRatioF()));
-        thumbnail_.setDevicePixelRatio(devicePixelRatioF());
+    if (!figure.svg.empty() && !std::exchange(isThumbnailAsked_, true)) {
+        drawThumbnail(figure.svg);
     }
 
     title_->setText(number ? tr("Figure %1").arg(*number) : tr("Left out"));

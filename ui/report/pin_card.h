@@ -41,11 +41,13 @@ protected:
 
 private:
     QWidget* makeWarning();
+    void drawThumbnail(const std::string& svg);
     void paintThumbnail(QPainter& painter) const;
 
     Pin pin_;
     std::optional<int> number_;
     bool isCurrent_ = false;
+    bool isThumbnailAsked_ = false;
     QImage thumbnail_;
     QWidget* picture_; // only keeps the place
     QLabel* title_;

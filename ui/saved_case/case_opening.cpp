@@ -129,7 +129,8 @@ void CaseOpening::askAboutOutside()
     std::ranges::transform(asked, std::back_inserter(lines), pathInQuestion);
 
     QMessageBox* const box = newCaseQuestion(
-        tr("The saved case names files outside its folder. Open them?\n\n%1").arg(lines.join(u'\n')), window_, this);
+        tr("These files of the saved case do not lie beside it. Open them?\n\n%1").arg(lines.join(u'\n')), window_,
+        this);
     const auto agree = [this, count = asked.size()] {
         saved_.outside.remove(0, count);
         goOn();

@@ -11,6 +11,7 @@
 #include "ui/document/document.h"
 #include "ui/document/export_file.h"
 #include "ui/document/kept_work.h"
+#include "ui/document/pins.h"
 #include "ui/saved_case/saved_case_file.h"
 #include "ui/widgets/widgets.h"
 
@@ -47,6 +48,12 @@ void saveCase(const ViewContext& context, const QString& file, bool withRecordCo
 {
     WorkFile saved{KeptWork::of(context.document).get(), clusterIdsOf(context.document.glance())};
     saved.work.paths = context.document.paths();
+
+    // The work can also have pins of files that were taken out of the case again, which the user does not see.
+    saved.work.pins.clear();
+    for (const Pin& pin : Pins::of(context.document).listOfCase()) {
+        saved.work.pins.insert(pin.id, pin);
+    }
     if (!folderOfBrowserSession().isEmpty()) {
         saved.work = withUploadsIn(QFileInfo(file).absolutePath(), saved.work);
     }
@@ -62,7 +69,8 @@ void saveCase(const ViewContext& context, const QString& file, bool withRecordCo
 void saveCaseWithConsent(const ViewContext& context, const QString& file, QWidget* parent)
 {
     const CaseWork& work = KeptWork::of(context.document).get();
-    const auto withContents = static_cast<int>(std::ranges::count_if(work.pins, &Pin::showsContents));
+    const std::vector<Pin> pins = Pins::of(context.document).listOfCase();
+    const auto withContents = static_cast<int>(std::ranges::count_if(pins, &Pin::showsContents));
     if (withContents == 0 || work.allowsContentsInFigures) {
         saveCase(context, file, work.allowsContentsInFigures);
         return;

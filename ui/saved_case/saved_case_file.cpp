@@ -6,25 +6,27 @@
 #include <algorithm>
 
 #include "core/base/text.h"
+#include "ui/document/names.h"
 #include "ui/pins/figure_picture.h"
 
 namespace ui {
 
 namespace {
 
-constexpr qint64 kMostSavedCaseBytes = qint64{64} << 20;
+constexpr WorkLimits kSavedCaseLimits{.bytes = qint64{64} << 20, .values = 1'000'000};
 constexpr qsizetype kMostSavedPins = 100;
 constexpr qsizetype kMostSavedPaths = 1000;
 constexpr qsizetype kMostSavedCharacters = 100'000; // of any one text
 constexpr int kWidthOfRedrawnFigure = 1800;
 
-/// Those that are opened. The others only name things.
+/// Those that are opened, or that a copied command would open. The others only name things.
 QStringList openedPathsOf(const CaseWork& work)
 {
     QStringList paths = work.paths;
     for (const QStringList& copies : work.copies) {
         paths += copies;
     }
+    std::ranges::transform(work.choices.settings.files, std::back_inserter(paths), decodedName);
     paths.removeDuplicates();
     return paths;
 }
@@ -34,6 +36,14 @@ bool isWithin(const QString& path, const QString& folder)
     return path == folder || path.startsWith(folder.endsWith(u'/') ? folder : QString(folder + u'/'));
 }
 
+/// Not through a link, which may have come with the saved case. The folder itself may be that of all downloads.
+bool liesBelow(const QString& path, const QString& folder)
+{
+    const QString real = QFileInfo(path).canonicalFilePath();
+    const QString realFolder = QFileInfo(folder).canonicalFilePath();
+    return real.isEmpty() ? isWithin(path, folder) : real != realFolder && isWithin(real, realFolder);
+}
+
 /// What the user said for their own use: a pasted server log, their word on a crash, and their consent.
 void dropPersonalWork(CaseWork& work)
 {
@@ -41,6 +51,7 @@ void dropPersonalWork(CaseWork& work)
     work.source = core::StartOptions::Source::Auto;
     work.rootsOfSource = 0;
     work.allowsContentsInFigures = false;
+    work.movedPinSettings.clear();
 }
 
 qsizetype lengthOfTextsIn(const Pin& pin)
@@ -74,9 +85,7 @@ core::Status checkSavedWork(const CaseWork& work)
     for (const Pin& pin : work.pins) {
         longest = std::max(longest, lengthOfTextsIn(pin));
         const auto isPicture = [](const auto& figure) { return isFigureOfPicture(figure.second.svg); };
-        const bool namesPath = pin.place.file.contains(u'/') || pin.comparedWith.startsWith(u'/') ||
-                               pin.comparedWith.split(u'/').contains(u"..");
-        if (!std::ranges::all_of(pin.drawing.figures, isPicture) || namesPath) {
+        if (!std::ranges::all_of(pin.drawing.figures, isPicture) || pin.place.file.contains(u'/')) {
             return core::makeError(core::Errc::Malformed, TR("one of its pins is not as Seglens saves them"));
         }
     }
@@ -122,15 +131,16 @@ core::Result<QByteArray> savedCaseOf(WorkFile saved, const QString& file, bool w
         return relative.isEmpty() ? QStringLiteral(".") : relative;
     });
     const QByteArray json = jsonOfWork(saved);
-    if (json.size() > kMostSavedCaseBytes) {
-        return core::makeError(core::Errc::Refused, TR("it is larger than %1"), {core::arg::size(kMostSavedCaseBytes)});
+    if (json.size() > kSavedCaseLimits.bytes) {
+        return core::makeError(core::Errc::Refused, TR("it is larger than %1"),
+                               {core::arg::size(kSavedCaseLimits.bytes)});
     }
     return json;
 }
 
 core::Result<SavedCase> readSavedCase(const QString& file)
 {
-    ASSIGN_OR_RETURN(WorkFile content, readWorkFile(file, kMostSavedCaseBytes));
+    ASSIGN_OR_RETURN(WorkFile content, readWorkFile(file, kSavedCaseLimits));
     CaseWork& work = content.work;
     RETURN_IF_ERROR(checkSavedWork(work));
     dropPersonalWork(work);
@@ -138,11 +148,11 @@ core::Result<SavedCase> readSavedCase(const QString& file)
     const QString folder = QDir::cleanPath(QFileInfo(file).absolutePath());
     work.mapPaths([&folder](const QString& path) { return QDir::cleanPath(QDir(folder).absoluteFilePath(path)); });
     for (Pin& pin : work.pins) { // showing the pin would open it
-        pin.comparedPath = isWithin(pin.comparedPath, folder) ? pin.comparedPath : QString();
+        pin.comparedPath = liesBelow(pin.comparedPath, folder) ? pin.comparedPath : QString();
     }
 
     QStringList outside = openedPathsOf(work);
-    outside.removeIf([&folder](const QString& path) { return isWithin(path, folder); });
+    outside.removeIf([&folder](const QString& path) { return liesBelow(path, folder); });
     return SavedCase{.content = content, .outside = outside, .missing = missingPathsOf(work)};
 }
 
@@ -174,6 +184,7 @@ SavedCase withoutPath(SavedCase saved, const QString& path)
     for (QStringList& copies : work.copies) {
         copies.removeAll(path);
     }
+    std::erase(work.choices.settings.files, encodedName(path)); // its values are in the saved case
     return saved;
 }
 

@@ -21,14 +21,20 @@ struct ZonePeriod {
 /// answers are listed once, up to the year 2100. The last one holds from then on.
 std::vector<ZonePeriod> periodsOf(const QTimeZone& zone)
 {
-    constexpr std::int64_t kYear2100 = 4'102'444'800'000;
-    const QDateTime first = QDateTime::fromMSecsSinceEpoch(0, QTimeZone::utc());
-    const QDateTime last = QDateTime::fromMSecsSinceEpoch(kYear2100, QTimeZone::utc());
+    constexpr int kFirstYear = 1970;
+    constexpr int kLastYear = 2099;
+    const auto startOf = [](int year) { return QDateTime(QDate(year, 1, 1), QTime(0, 0), QTimeZone::utc()); };
 
-    std::vector<ZonePeriod> periods{{INT64_MIN, std::int64_t{1000} * zone.offsetFromUtc(first)}};
-    for (const QTimeZone::OffsetData& change : zone.transitions(first, last)) {
-        periods.push_back({change.atUtc.toMSecsSinceEpoch(), std::int64_t{1000} * change.offsetFromUtc});
+    // Year by year, because Qt 6.4 stops where the database's list of changes ends and its rule takes over.
+    std::vector<ZonePeriod> periods;
+    for (int year = kFirstYear; year <= kLastYear; ++year) {
+        const QDateTime start = startOf(year);
+        periods.push_back({start.toMSecsSinceEpoch(), std::int64_t{1000} * zone.offsetFromUtc(start)});
+        for (const QTimeZone::OffsetData& change : zone.transitions(start, startOf(year + 1))) {
+            periods.push_back({change.atUtc.toMSecsSinceEpoch(), std::int64_t{1000} * change.offsetFromUtc});
+        }
     }
+    periods.front().fromMs = INT64_MIN;
     return periods;
 }
 

@@ -40,7 +40,9 @@ bool Program::shutDown()
 void Program::applyPreferences()
 {
     const QString usualZone = preferences_.zone() == ZoneChoice::Local ? localZoneName() : QStringLiteral("UTC");
-    setShownZone(zoneNamed(preferences_.caseZone().isEmpty() ? usualZone : preferences_.caseZone()));
+    if (const QString zone = preferences_.caseZone().isEmpty() ? usualZone : preferences_.caseZone(); zone != zoneName()) {
+        setShownZone(zoneNamed(zone));
+    }
     setLanguage(language_.isEmpty() ? preferences_.language() : language_);
     const QHash<QString, Theme> forced{{QStringLiteral("dark"), Theme::Dark}, {QStringLiteral("light"), Theme::Light}};
     applyTheme(forced.value(theme_, preferences_.theme()));

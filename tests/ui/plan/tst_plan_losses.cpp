@@ -229,6 +229,29 @@ private Q_SLOTS:
         QVERIFY(test::logsIn(faults.logDir + "/orders-0") == test::logsIn(faults.replica));
     }
 
+    void anAddedReplicaStaysWithTheCase()
+    {
+        ThreeFaults faults;
+        faults.open();
+        test::dropOn(faults.plan(), faults.replica);
+        QTRY_VERIFY(faults.isIn(State::Ready));
+
+        // The next plan is that of the whole log dir, on the next day.
+        faults.shown.reset();
+        faults.shown = std::make_unique<test::ShownWindow>(faults.logDir, faults.backups);
+        faults.open();
+        QCOMPARE(faults.plan().executeButton()->text(), u"Restore 1,684 records"_s);
+        faults.plan().executeButton()->click();
+        QTRY_VERIFY(faults.isIn(State::Done));
+
+        // A plan with a copy would repair nothing else, so it is used only while records are missing.
+        faults.shown.reset();
+        std::ofstream(faults.logDir + "/orders-0/00000000000000000000.timeindex", std::ios::app) << std::string(5, 'x');
+        faults.shown = std::make_unique<test::ShownWindow>(faults.logDir, faults.backups);
+        faults.open();
+        QVERIFY(faults.plan().way().replicas.empty() && faults.plan().executeButton()->isEnabled());
+    }
+
     /// On a large broker each step names its partitions, and the plan page begins with the first step.
     void aReplicaCountsThoughTheStepIsForAnotherPartition()
     {

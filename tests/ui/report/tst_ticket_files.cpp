@@ -317,11 +317,6 @@ private Q_SLOTS:
         user.enter(Qt::Key_B, u"private caption"_s);
         QVERIFY(user.pins().size() == 6 && user.pins().back().kind == ui::Pin::Kind::Difference);
 
-        for (const QVariant& each : ui::storedSettings().value(settingOfPins(user.dir())).toMap()) {
-            const QVariantMap stored = each.toMap();
-            QCOMPARE(stored.contains(u"drawing"_s), stored[u"note"_s] != u"private caption"_s);
-        }
-
         for (const bool isRestarted : {false, true}) {
             if (isRestarted) {
                 user.open(user.dir());
@@ -332,15 +327,8 @@ private Q_SLOTS:
                 QVERIFY(text.contains(u"public caption") && !showsMark(text) && !text.contains(u"private caption"));
                 QCOMPARE(picturesIn(text).size(), form == ui::ReportForm::Html ? 3U : 0U);
             }
-            QCOMPARE(picturesIn(user.report(ui::ReportForm::Html, true)).size(), isRestarted ? 3U : 6U);
+            QCOMPARE(picturesIn(user.report(ui::ReportForm::Html, true)).size(), 6U);
         }
-
-        // Pinning the place again gives the pin its picture back.
-        user.press(Qt::Key_2, Qt::ControlModifier);
-        user.enter(Qt::Key_G, u"12"_s);
-        user.enter(Qt::Key_B, {});
-        QVERIFY(user.pins().size() == 6 && user.pins().front().isDrawn());
-        QCOMPARE(user.pins().front().caption, u"private caption"_s);
 
         user.inDialog(
             [](ui::ReportDialog& dialog) { QTest::mouseDClick(dialog.pins().cards().back(), Qt::LeftButton); });
@@ -409,6 +397,18 @@ private Q_SLOTS:
         QCOMPARE(pins.at(0).caption, u"first skipped order"_s);
         QVERIFY(pins.at(0).showsContents() && !pins.at(1).showsContents() && pins.at(1).place.file.isEmpty());
         QVERIFY(pins.at(1).place.offset == core::Offset{2000} && pins.at(1).end == core::Offset{2401});
+
+        // They have moved into the case, and so can be removed for good.
+        ui::Pins::of(user.document()).remove(pins.at(1));
+        user.open(user.orders());
+        QCOMPARE(user.pins().size(), 1U);
+
+        // Pinning the place again gives the pin a picture.
+        user.press(Qt::Key_2, Qt::ControlModifier);
+        user.enter(Qt::Key_G, u"1990"_s);
+        user.enter(Qt::Key_B, {});
+        QVERIFY(user.pins().size() == 1 && user.pins().front().isDrawn());
+        QCOMPARE(user.pins().front().caption, u"first skipped order"_s);
     }
 
     void aPinReplacesNoOtherOneOfTheSameFile()
