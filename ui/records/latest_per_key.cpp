@@ -144,17 +144,19 @@ void LatestPerKey::showDoubts()
     }
 
     const std::vector<std::string>& names = ScopeRecords::of(context_.document).list()->names();
-    QStringList sentences;
+    QList<core::Text> sentences;
     for (std::size_t number = 0; number < std::min(names.size(), records_->partitions.size()); ++number) {
         for (const core::Text& note : records_->partitions[number].notes) {
             const core::Text named = core::sentence(TR("%1: %2"), {core::arg::path(names[number]), note});
-            sentences << localized(names.size() > 1 ? named : note);
+            sentences.push_back(names.size() > 1 ? named : note);
         }
     }
 
     // The banner shows the message that it got last, and the others wait behind it.
     for (qsizetype number = std::min<qsizetype>(sentences.size(), kMostDoubts); number-- > 0;) {
-        doubts_->show({.id = QString::number(number), .text = sentences[number]});
+        doubts_->tell([number, sentence = sentences[number]] {
+            return Banner::Message{.id = QString::number(number), .text = localized(sentence)};
+        });
     }
 }
 
