@@ -42,8 +42,7 @@ void ByteRowsView::chooseLine(int line)
     choose(spot);
 }
 
-/// Returns false if there is no further field.
-bool ByteRowsView::stepField(int direction)
+void ByteRowsView::stepField(int direction)
 {
     const int current = lineOf(current_);
     const core::ByteField* const from = currentField();
@@ -63,11 +62,10 @@ bool ByteRowsView::stepField(int direction)
             }
             if (isFurther) {
                 choose({each.block->id, pos, true});
-                return true;
+                return;
             }
         }
     }
-    return false;
 }
 
 /// Within one row of a long field. Returns false at its ends, and elsewhere.
@@ -193,11 +191,6 @@ bool ByteRowsView::event(QEvent* event)
     return QAbstractScrollArea::event(event);
 }
 
-bool ByteRowsView::focusNextPrevChild(bool next)
-{
-    return (hasFocus() && stepField(next ? 1 : -1)) || QAbstractScrollArea::focusNextPrevChild(next);
-}
-
 void ByteRowsView::keyPressEvent(QKeyEvent* event)
 {
     const int current = lineOf(current_);
@@ -207,6 +200,7 @@ void ByteRowsView::keyPressEvent(QKeyEvent* event)
         return;
     }
 
+    const bool byField = event->modifiers().testFlag(Qt::ControlModifier);
     switch (event->key()) {
     case Qt::Key_Up:
         step(-1);
@@ -227,12 +221,16 @@ void ByteRowsView::keyPressEvent(QKeyEvent* event)
         goToEnd(1);
         break;
     case Qt::Key_Right:
-        if (!stepByte(1)) {
+        if (byField) {
+            stepField(1);
+        } else if (!stepByte(1)) {
             unfoldCurrent();
         }
         break;
     case Qt::Key_Left:
-        if (!stepByte(-1)) {
+        if (byField) {
+            stepField(-1);
+        } else if (!stepByte(-1)) {
             foldCurrent();
         }
         break;

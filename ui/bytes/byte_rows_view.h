@@ -94,7 +94,6 @@ signals:
 protected:
     bool event(QEvent* event) override;
     bool viewportEvent(QEvent* event) override;
-    bool focusNextPrevChild(bool next) override;
     void paintEvent(QPaintEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
@@ -161,7 +160,7 @@ private:
     // Keys and the mouse, in byte_rows_input.cpp.
     void choose(const Spot& spot);
     void chooseLine(int line);
-    bool stepField(int direction);
+    void stepField(int direction);
     bool stepByte(int direction);
     void setOpen(const core::ByteBlock& block, bool isOpen, Arrival arrival = Arrival::ShowCurrent);
     void showHiddenBytes(const ByteLine& line);

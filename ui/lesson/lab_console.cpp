@@ -81,9 +81,6 @@ LabConsole::LabConsole(QWidget* parent)
 
     usage_->setAlignment(Qt::AlignTop);
     field_->setMaxLength(static_cast<int>(core::kMaxLabTextBytes));
-    setTabOrder(buttons_.back(), field_);
-    setTabOrder(field_, saveLesson_);
-    setTabOrder(saveLesson_, saveFiles_);
     setFocusProxy(field_);
 
     connect(field_, &QLineEdit::returnPressed, this, &LabConsole::submit);

@@ -67,20 +67,6 @@ std::vector<ProblemList::Row> rowsOfIncidents(const CaseAnswer& answer,
     return rows;
 }
 
-/// New widgets come last in the window's tab order, but these belong where they stand.
-void orderTabsFromTop(QWidget* widget, QWidget*& previous)
-{
-    if (widget->isHidden()) {
-        return;
-    }
-    if ((widget->focusPolicy() & Qt::TabFocus) != 0 && widget != previous) {
-        QWidget::setTabOrder(std::exchange(previous, widget), widget);
-    }
-    for (QWidget* const child : widget->findChildren<QWidget*>(Qt::FindDirectChildrenOnly)) {
-        orderTabsFromTop(child, previous);
-    }
-}
-
 } // namespace
 
 AnswerPane::AnswerPane(QWidget* disks, QWidget* treemap, QWidget* tablePlace, QWidget* parent)
@@ -288,12 +274,6 @@ void AnswerPane::showProblem()
     others_->setSections(std::move(others));
     area_->column().setSections(isChecked ? std::vector{eventSection(), caveatSection(*answer_)}
                                           : std::vector<Section>());
-
-    QWidget* previous = area_;
-    for (QWidget* const part :
-         std::initializer_list<QWidget*>{tablePlace_, lead_, listPlace_, problem_, disks_, others_, treemap_, fold_}) {
-        orderTabsFromTop(part, previous);
-    }
 }
 
 /// The replicas if they differ, or else the segments around the harmed offsets. Null if there is nothing to draw.
@@ -444,9 +424,6 @@ void AnswerPane::showNote()
     const Section explained = incidentSection(*answer_, note, {.listsFindings = listsFindings_});
     setHelpTopic(noteArea_, explained.helpTopic);
     noteArea_->column().setSections({explained, stepSection(*answer_, core::stepsToOffer(*answer_->assessment, note))});
-
-    QWidget* previous = fold_;
-    orderTabsFromTop(noteArea_, previous);
 }
 
 bool AnswerPane::reveal(std::size_t incident)

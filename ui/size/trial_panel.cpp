@@ -52,7 +52,6 @@ TrialPanel::TrialPanel(QWidget* parent)
     , more_(new LinkButton(this))
     , lines_(new SizeLinesView("trial.result", this))
     , footer_(plainLabel({}, this))
-    , lastField_(end_)
 {
     layRow(header_, {title_, {badge_, 0, Qt::AlignVCenter}, boxStretch(), end_});
     grid_->addWidget(trialCaption_, 0, 1);
@@ -99,7 +98,6 @@ void TrialPanel::setRow(const std::string& name, const QString& title, const QSt
         grid_->addWidget(row.name, line, 0);
         grid_->addWidget(row.field, line, 1, 1, name == kTrialDateRow ? 2 : 1);
         grid_->addWidget(row.real, line, 2);
-        setTabOrder(std::exchange(lastField_, row.field), row.field);
         connect(row.field, &QLineEdit::textEdited, this, [this] { typing_.start(kTrialTypingPauseMs); });
         connect(row.field, &QLineEdit::returnPressed, this, [this] {
             readFields();

@@ -60,7 +60,6 @@ private:
     SizeLinesView* lines_;
     QLabel* footer_;
     std::map<std::string, Row> rows_;
-    QWidget* lastField_;
     QTimer typing_;
     core::SizeTrial trial_;
     core::Text invalid_;

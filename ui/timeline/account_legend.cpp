@@ -160,8 +160,6 @@ void AccountLegend::setAccount(const core::Account* account)
         part->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Preferred);
         clickOnEnter(part);
         connect(part, &Part::clicked, this, [this, part] { emit chosen(Fate(part->fate)); });
-        // Qt would put a new widget last in the window's tab order.
-        setTabOrder(parts_.empty() ? parentWidget() : parts_.back(), part);
         row->insertWidget(row->count() - 1, part);
         parts_.push_back(part);
     }

@@ -46,6 +46,7 @@
 #include "ui/widgets/fonts.h"
 #include "ui/widgets/icons.h"
 #include "ui/widgets/item_menu.h"
+#include "ui/widgets/link_button.h"
 #include "ui/widgets/widgets.h"
 #include "ui/widgets/words.h"
 
@@ -124,6 +125,16 @@ private:
     bool hasSwitched_ = false;
 };
 
+/// Its bar, or the last stable offset, which is where it begins.
+bool marksOpenTransaction(const TimelineData& data, const TimelineItem& item)
+{
+    if (item.lane == TimelineLane::Markers) {
+        return std::ranges::count(groupMarkers(data.markers)[item.row].kinds, TimelineMarkerKind::LastStable) > 0;
+    }
+    return item.lane == TimelineLane::Transactions &&
+           data.transactions[item.row].state == core::TransactionSpan::State::Open;
+}
+
 } // namespace
 
 TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
@@ -138,6 +149,7 @@ TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
     , summary_(new ElidedLabel(header_))
     , signs_(new SignLegend(header_))
     , legend_(new SignLegend(header_))
+    , openTransactions_(new LinkButton(header_))
     , zoom_(new QPushButton(header_))
     , canvas_(new TimelineCanvas(this))
     , rates_(new RateFeed(context.document, *canvas_))
@@ -154,7 +166,9 @@ TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
     canvas_->setObjectName(QStringLiteral("timeline.canvas"));
     name_->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     (new CrosshairOverlay(crosshair_, *canvas_))->stackUnder(range_);
-    layRow(header_, {name_, {summary_, 2}, {overview_, 3}, sum_, signs_, legend_, zoom_}, {16, 2, 16, 0}, 8);
+    layRow(header_, {name_, {summary_, 2}, {overview_, 3}, openTransactions_, sum_, signs_, legend_, zoom_}, {16, 2, 16, 0}, 8);
+    openTransactions_->setObjectName(QStringLiteral("timeline.openTransactions"));
+    connect(openTransactions_, &LinkButton::clicked, this, [this] { context_.pages.show(QStringLiteral("transactions")); });
     zoom_->setObjectName(QStringLiteral("timeline.zoom"));
     zoom_->setMenu(new QMenu(zoom_));
     header_->layout()->setSizeConstraint(QLayout::SetNoConstraint);
@@ -492,6 +506,7 @@ void TimelineView::loadTransactions()
                 transactions_ = Loading::Done;
                 if (spans) {
                     canvas_->setTransactions(spans.value().first);
+                    refreshSigns();
                     consumerLane_->setGroups(spans.value().second);
                     consumerLane_->setComplete(true);
                 }
@@ -644,6 +659,12 @@ void TimelineView::fitHeight()
 
 void TimelineView::refreshSigns()
 {
+    // The folded timeline has no lane for them.
+    const auto open = std::ranges::count(canvas_->data().transactions, core::TransactionSpan::State::Open,
+                                         &core::TransactionSpan::state);
+    offerButton(openTransactions_,
+                open > 0 && isInWorkspace() ? tr("%Ln open transaction(s)", nullptr, static_cast<int>(open)) : QString());
+
     std::set<Look> looks;
     for (const TimelineMark& mark : canvas_->data().marks) {
         if (mark.look < Look::Ok) {
@@ -669,7 +690,7 @@ void TimelineView::refreshSigns()
     }
     signs_->setEntries(std::move(entries));
 
-    // The letters of the findings are also explained on Health, so their legend gives way first.
+    // The shapes of the findings are also explained on Health, so their legend gives way first.
     const core::Account* const account = account_.account().get();
     sum_->setVisible(isInWorkspace() && terms.empty() && account != nullptr && AccountLegend::isNeededFor(*account));
     constexpr int kTitleAndButtons = 600;
@@ -857,6 +878,9 @@ void TimelineView::choose(const TimelineItem& item)
                                   this);
     } else { // nothing stands at the end: the last offset before it is meant
         chooseOffset(std::max(std::min(offsetsOf(shown, item).from, shown.to - 1), shown.from));
+    }
+    if (marksOpenTransaction(shown, item) && isInWorkspace()) {
+        context_.pages.show(QStringLiteral("transactions"));
     }
 }
 

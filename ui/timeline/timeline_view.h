@@ -13,6 +13,7 @@ namespace ui {
 class AccountLegend;
 class ElidedLabel;
 class ConsumerLane;
+class LinkButton;
 class MatchLane;
 class RangeBar;
 class RangeGauge;
@@ -86,6 +87,7 @@ private:
     ElidedLabel* summary_;
     SignLegend* signs_;
     SignLegend* legend_;
+    LinkButton* openTransactions_;
     QPushButton* zoom_;
     TimelineCanvas* canvas_;
     RateFeed* rates_;

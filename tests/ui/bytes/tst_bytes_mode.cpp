@@ -114,15 +114,15 @@ private Q_SLOTS:
         QCOMPARE(b.offset(), 1);
 
         b.press(Qt::Key_Right);
-        b.press(Qt::Key_Tab);
+        b.press(Qt::Key_Right, Qt::ControlModifier);
         QVERIFY(b.field() == u"length" && b.selection().length == 2);
         b.press(Qt::Key_Return);
         QVERIFY(b.rows().explanationText().contains(u"length is a varint"));
-        b.press(Qt::Key_Tab);
+        b.press(Qt::Key_Right, Qt::ControlModifier);
         QVERIFY(b.rows().explanationText().startsWith(u"attributes"));
         b.press(Qt::Key_Escape);
         QVERIFY(b.rows().explanationText().isEmpty());
-        b.press(Qt::Key_Backtab, Qt::ShiftModifier);
+        b.press(Qt::Key_Left, Qt::ControlModifier);
         QCOMPARE(b.field(), u"length"_s);
 
         b.press(Qt::Key_Left);
