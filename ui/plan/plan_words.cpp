@@ -456,8 +456,38 @@ void wordBackup(const PlanFacts& facts, PlanContent& content)
 
     content.promise = Say::tr("The old files are backed up first, and the repair can be undone");
     content.promiseRest = Say::tr("until the broker writes to them.");
-    content.backup =
-        Say::tr("The backup takes %1 in %2.").arg(formatBytes(facts.backupBytes), escapedName(facts.backupRoot));
+    content.backup = Say::tr("The backup takes %1.").arg(formatBytes(facts.backupBytes));
+}
+
+/// Cuts each path down to its last two names, and adds the whole one to `paths`. A command stays as it must be typed.
+void shortenPaths(QString& text, QStringList& paths)
+{
+    static const QRegularExpression command(QStringLiteral(R"((?<!/)\bseglens [a-z])"));
+    static const QRegularExpression path(
+        QStringLiteral(R"((?<![A-Za-z0-9_./-])(?:/[^\s/，。]+)+((?:/[^\s/，。]*[^\s/，。.,;:)]){2}))"));
+    if (text.contains(command)) {
+        return;
+    }
+    for (const QRegularExpressionMatch& match : path.globalMatch(text)) {
+        paths.push_back(match.captured());
+    }
+    text.replace(path, QStringLiteral("…\\1"));
+}
+
+/// The whole paths are among the details.
+void shortenPaths(PlanContent& content)
+{
+    for (PlanStatement& statement : content.statements) {
+        shortenPaths(statement.text, statement.details);
+    }
+    PlanStatement paths{.kind = StatementKind::Checked, .caption = Say::tr("Folder")};
+    shortenPaths(content.subtitle, paths.details);
+    for (auto& [choice, offer] : content.offers) {
+        shortenPaths(offer.sentence, paths.details);
+    }
+    if (!paths.details.isEmpty()) {
+        content.statements.push_back(paths);
+    }
 }
 
 } // namespace
@@ -497,6 +527,7 @@ PlanContent wordPlan(const PlanFacts& facts)
         content.whyNotExecute = facts.sealed.isEmpty() ? refusedStatement(facts).text : facts.sealed;
     }
     wordBackup(facts, content);
+    shortenPaths(content);
     return content;
 }
 

@@ -282,9 +282,6 @@ void LogView::layOut()
     bytes_->hide();
     correction_->setObjectName(QStringLiteral("log.correction"));
     rows_->setObjectName(QStringLiteral("log.mode"));
-    setTabOrder(exportButton_, latest_->untilField());
-    setTabOrder(latest_->untilField(), otherReadingButton_);
-    setTabOrder(otherReadingButton_, table_);
     setFocusProxy(table_);
 }
 
@@ -924,7 +921,8 @@ void LogView::takeCount()
     const bool hasNoMatch = matches_.state() == ShownMatches::State::Counted && matches_.count().rows == 0;
     const bool isAboutTime = model_->listing().query.filter.onlyTime() != nullptr || core::timeFilterToOffer(search_);
     // Readings are tried on all records. A filter that misses the latest ones may well match others.
-    const bool isDoubtful = !reading_.empty() && !checksSearch_ && !isAboutTime && !latestButton_->isChecked();
+    const bool hasValidFilter = !search_.empty() && fault_.empty() && matches_.soughtBytes() == nullptr;
+    const bool isDoubtful = hasValidFilter && !checksSearch_ && !isAboutTime && !latestButton_->isChecked();
     lookForOtherReading(hasNoMatch && isDoubtful);
     showState();
 }

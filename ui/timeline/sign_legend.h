@@ -1,5 +1,5 @@
 #pragma once
-// Says above a timeline what its letters, colours and patterns stand for.
+// Says above a timeline what its shapes, colours and patterns stand for.
 
 #include <QWidget>
 

@@ -40,14 +40,6 @@ bool showsPositions(const TimelineScene& scene)
            (scene.level == TimelineLevel::Batches && scene.axis.kind() == TimelineAxisKind::Bytes);
 }
 
-/// Consumers stop at bytes that they cannot read, and the bar calls that BLOCKED.
-ProblemMark harmOfMark(const TimelineData& data, const TimelineMark& mark)
-{
-    const core::AccountRange* const range = data.account != nullptr ? data.account->at({mark.offset}) : nullptr;
-    const bool isOnBadBytes = !mark.ofIndex && range != nullptr && core::harmOfBytes(range->state);
-    return isOnBadBytes && mark.look == Look::Wrong ? ProblemMark::Blocked : ProblemMark::OfSeverity;
-}
-
 } // namespace
 
 int TimelinePainter::gutter()
@@ -431,8 +423,7 @@ void TimelinePainter::findings()
             drawRounded(&painter_, place.adjusted(-3, -3, 3, 3), QPen(tints_.color(Tint::Accent), 1.5),
                         tints_.color(Tint::Selected), 4);
         }
-        const ProblemMark harm = harmOfMark(scene_.data, scene_.data.marks[mark.mark]);
-        painter_.drawPixmap(place.topLeft(), problemGlyph(mark.worst, harm, size, painter_.device()->devicePixelRatioF()));
+        painter_.drawPixmap(place.topLeft(), glyph(mark.worst, size, painter_.device()->devicePixelRatioF()));
         taken_.emplace_back(place.left() + kLabelInset, place.right() - kLabelInset);
     };
     std::vector<MergedMark> wrong;

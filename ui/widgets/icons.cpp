@@ -1,14 +1,12 @@
 #include "ui/widgets/icons.h"
 
 #include <QFile>
-#include <QFont>
 #include <QIconEngine>
 #include <QPainter>
 #include <QPainterPath>
 #include <QPixmapCache>
 #include <QSvgRenderer>
 
-#include <array>
 #include <functional>
 
 #include "core/diagnosis/incidents/problem_order.h"
@@ -98,55 +96,20 @@ QPainterPath outlineOf(Look look)
     return path;
 }
 
-struct Letter {
-    QChar letter;
-    QPointF centre;
-    qreal height; // of a capital
-};
-
-/// By Look, up to those that are a ring.
-constexpr std::array<Letter, 4> kLetters = {
-    {{u'!', {8, 8}, 7.6}, {u'L', {8.2, 10.3}, 6}, {u'W', {8, 8}, 5.2}, {u'D', {8, 8}, 6.6}}};
-
-/// A letter as an outline, so that it keeps its place and weight at every size and with every font.
-QPainterPath letterPath(const Letter& letter)
-{
-    QFont font(QStringLiteral("DejaVu Sans"));
-    font.setStyleHint(QFont::SansSerif);
-    font.setBold(true);
-    font.setPixelSize(64);
-    QPainterPath path;
-    path.addText(0, 0, font, QString(letter.letter));
-    const QRectF bounds = path.boundingRect();
-    if (bounds.isEmpty()) {
-        return {};
-    }
-    const qreal scale = letter.height / bounds.height();
-    QTransform transform;
-    transform.translate(letter.centre.x(), letter.centre.y());
-    transform.scale(scale, scale);
-    transform.translate(-bounds.center().x(), -bounds.center().y());
-    return transform.map(path);
-}
-
 /// A risk has not come true yet, so its shape is hollow.
-void paintLetteredShape(QPainter& painter, Look look, ProblemMark mark, const Tints& tints)
+void paintSeverityShape(QPainter& painter, Look look, ProblemMark mark, const Tints& tints)
 {
-    Letter letter = kLetters.at(static_cast<std::size_t>(look));
     const bool isRisk = mark == ProblemMark::RiskOfLoss;
-    if (isRisk) {
-        letter = {u'R', letter.centre, 5};
-    } else if (mark == ProblemMark::Blocked) {
-        letter = {u'B', letter.centre, 6.4};
-    }
-
     const QColor ink = tints.foreground(look);
     painter.fillPath(outlineOf(look), isRisk ? tints.color(Tint::Base) : ink);
     if (isRisk) {
         painter.setClipPath(outlineOf(look));
-        painter.strokePath(outlineOf(look), QPen(ink, 2.4));
+        painter.strokePath(outlineOf(look), QPen(ink, 3.6));
+    } else if (look == Look::Block) { // a small octagon alone would pass for a dot
+        painter.setPen(QPen(tints.color(Tint::OnAccent), 2, Qt::SolidLine, Qt::RoundCap));
+        painter.drawLine(QPointF(8, 4.6), QPointF(8, 8.4));
+        painter.drawPoint(QPointF(8, 11.6));
     }
-    painter.fillPath(letterPath(letter), isRisk ? ink : tints.color(Tint::OnAccent));
 }
 
 void paintQuestionMark(QPainter& painter, const Tints& tints)
@@ -182,9 +145,6 @@ ProblemSign signOf(const core::ProblemLabel& label)
     if (label.isQuestion) {
         return {look, ProblemMark::Question};
     }
-    if (label.harm == core::ProblemHarm::Blocked) {
-        return {look, ProblemMark::Blocked};
-    }
     return {look, label.harm == core::ProblemHarm::RiskOfLoss ? ProblemMark::RiskOfLoss : ProblemMark::OfSeverity};
 }
 
@@ -216,7 +176,7 @@ QPixmap problemGlyph(Look look, ProblemMark mark, int size, qreal dpr)
     if (mark == ProblemMark::Question) {
         paintQuestionMark(painter, tints);
     } else if (look < Look::Ok) {
-        paintLetteredShape(painter, look, mark, tints);
+        paintSeverityShape(painter, look, mark, tints);
     } else {
         painter.setPen(QPen(color, 1.6, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
         painter.setBrush(tints.background(look));

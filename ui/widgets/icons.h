@@ -14,11 +14,11 @@ namespace ui {
 
 /// "open", "back", "log", "offset-index" ... (resources/icons).
 QIcon icon(const QString& name, Tint tint = Tint::Text);
-QPixmap glyph(Look look, int size, qreal dpr); // shape with letter
+QPixmap glyph(Look look, int size, qreal dpr);
 QIcon glyphIcon(Look look);
 
-/// Where the label of a problem names another harm than the severity's letter does, its glyph follows the label.
-enum class ProblemMark : std::uint8_t { OfSeverity, Blocked, RiskOfLoss, Question };
+/// Where the label of a problem calls it a risk or a question, so does its glyph.
+enum class ProblemMark : std::uint8_t { OfSeverity, RiskOfLoss, Question };
 QPixmap problemGlyph(Look look, ProblemMark mark, int size, qreal dpr);
 
 struct ProblemSign {

@@ -1,6 +1,6 @@
 #pragma once
 // All colours of the window beyond the plain palette, made for the light and the dark theme. Colour is never the only
-// sign: severities have a shape and a letter, damage a hatch.
+// sign: severities have a shape, damage a hatch.
 
 #include <QColor>
 #include <QPalette>

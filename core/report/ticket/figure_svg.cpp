@@ -52,10 +52,10 @@ std::string figureLabelSvg(const Figure::Label& label, const std::string& words)
                    label.colour.light, attributes.c_str());
 }
 
-/// SVG paths on a grid of 16. The letter is drawn as lines, so that it needs no font.
+/// SVG paths on a grid of 16. Only the two that look round have lines inside, which tell them apart.
 struct SeveritySign {
     const char* shape;
-    const char* letter;
+    const char* inside = "";
 };
 
 SeveritySign severitySignOf(Severity severity)
@@ -65,11 +65,11 @@ SeveritySign severitySignOf(Severity severity)
     case Severity::Offline:
         return {"M5 1h6l4 4v6l-4 4h-6l-4 -4v-6z", "M8 4v5M8 10.5v1.6"};
     case Severity::Loss:
-        return {"M8 0.6L15.8 15H0.2z", "M6.7 7v5.5h3.8"};
+        return {"M8 0.6L15.8 15H0.2z"};
     case Severity::Wrong:
-        return {"M8 0l8 8l-8 8l-8 -8z", "M4.8 5.6l1.5 4.8l1.7 -4l1.7 4l1.5 -4.8"};
+        return {"M8 0l8 8l-8 8l-8 -8z"};
     case Severity::Degraded:
-        return {"M1.5 1.5h13v13h-13z", "M5.8 5h1.8a3 3 0 0 1 0 6h-1.8z"};
+        return {"M1.5 1.5h13v13h-13z"};
     case Severity::Info:
         break;
     }
@@ -101,7 +101,7 @@ std::string severitySignSvg(Severity severity, const std::string& title)
     return fmt::format(
         R"(<svg class="icon" xmlns="http://www.w3.org/2000/svg" role="img" viewBox="0 0 16 16"><title>{}</title>{}{}</svg>)",
         htmlEscaped(title), figurePathSvg({sign.shape, coloursOf(severity).foreground, Figure::Path::Stroke::Filled}),
-        figurePathSvg({sign.letter, kPaper}));
+        *sign.inside != '\0' ? figurePathSvg({sign.inside, kPaper}) : std::string());
 }
 
 std::vector<ThemedColour> figureColours()

@@ -100,6 +100,7 @@ public:
 class TestPlanView : public QObject {
     Q_OBJECT
 private Q_SLOTS:
+    void aSentenceHasOnlyTheEndOfAPath();
     void fromFindingToUndo();
     void nothingIsWrittenWithoutConsent();
     void closingThePageStopsNothing();
@@ -334,6 +335,19 @@ void TestPlanView::stepsCanBeLeftOut()
     QTRY_VERIFY(isIn(PlanView::State::Done));
     QCOMPARE(copy.read(test::kOffsetIndex), offsets);
     QCOMPARE(copy.read(test::kTimeIndex), times); // left out
+}
+
+void TestPlanView::aSentenceHasOnlyTheEndOfAPath()
+{
+    const auto refusalFor = [](const QString& failure) {
+        return ui::wordPlan({.state = ui::PlanState::Failed, .failure = failure}).statements.front();
+    };
+    const ui::PlanStatement refused = refusalFor(u"A broker has locked /var/lib/kafka/data/.lock. Stop it."_s);
+    QCOMPARE(refused.text, u"A broker has locked …/data/.lock. Stop it."_s);
+    QCOMPARE(refused.details, QStringList{u"/var/lib/kafka/data/.lock"_s});
+    for (const QString& whole : {u"Run seglens undo /var/lib/kafka/backup."_s, u"/data/orders-0 is read-only."_s}) {
+        QCOMPARE(refusalFor(whole).text, whole);
+    }
 }
 
 QTEST_MAIN(TestPlanView)

@@ -69,8 +69,9 @@ private Q_SLOTS:
         auto* const useOther = e.child<QPushButton>(u"log.otherReading"_s);
         e.enter(Qt::Key_F, u"n: 1"_s);
         QCOMPARE(e.countText(), u"4 matches"_s);
-        QCOMPARE(view->readingText(),
-                 u"Understood as “n: 1” (a field of the value, key or headers, or literal text)."_s);
+        QCOMPARE(view->readingText(), QString());
+        e.enter(Qt::Key_F, u"n = 1 and offset > 3"_s);
+        QVERIFY2(view->readingText().startsWith(u"Understood as the field “n = 1”"), qPrintable(view->readingText()));
         QVERIFY(!useOther->isVisible());
 
         e.enter(Qt::Key_F, u"k[23]"_s);

@@ -33,6 +33,7 @@ private Q_SLOTS:
     void iconsFollowTheTheme();
     void iconsAreSharp();
     void glyphsDifferInShape();
+    void glyphsHaveNoLetters();
     void glyphsFollowTheTheme();
     void applicationIcon();
 };
@@ -126,6 +127,16 @@ void TestShellIcons::glyphsDifferInShape()
             QVERIFY2(differing >= 12,
                      qPrintable(u"looks %1 and %2 differ in %3 of 256 pixels"_s.arg(i).arg(j).arg(differing)));
         }
+    }
+}
+
+void TestShellIcons::glyphsHaveNoLetters()
+{
+    for (const Look look : {Look::Loss, Look::Wrong, Look::Slow}) {
+        const QImage middle = glyph(look, 16, 1).toImage().copy(6, 7, 4, 5);
+        QImage plain = middle;
+        plain.fill(Tints::current().foreground(look));
+        QCOMPARE(middle, plain);
     }
 }
 

@@ -181,7 +181,7 @@ void TestShellTints::severitiesAreReadable()
         for (const Tint ground : {Tint::Selected, Tint::Hover, Tint::AccentBackground}) {
             atLeast(ratio(tints.foreground(look), tints.color(ground)), kSign, what + u" as a glyph"_s);
         }
-        atLeast(ratio(tints.color(Tint::OnAccent), tints.foreground(look)), kText, what + u": its letter"_s);
+        atLeast(ratio(tints.color(Tint::OnAccent), tints.foreground(look)), kText, what + u": text on it"_s);
         atLeast(ratio(tints.color(Tint::Text), tints.background(look)), kText, what + u": text on its tint"_s);
     }
 }
