@@ -49,6 +49,14 @@ std::string otherNameIn(const std::string& dir, const std::string& name, const s
     return {};
 }
 
+constexpr const char* kStandingJournals = "standingJournals";
+
+/// One for each change that was made in this document and not undone.
+QStringList standingJournals(const Document& document)
+{
+    return document.property(kStandingJournals).toStringList();
+}
+
 } // namespace
 
 std::string backupRootOf(const Preferences& preferences)
@@ -122,8 +130,19 @@ QString changedDirs(const core::ChangeRecord& change, const QString& otherwise)
                           : dirs.mid(0, 3).join(u", ") + (dirs.size() > 3 ? QStringLiteral(", …") : QString());
 }
 
+bool hasStandingChange(const Document& document)
+{
+    return !standingJournals(document).isEmpty();
+}
+
 void reloadAfter(Document& document, const core::ChangeRecord& change)
 {
+    const QStringList standing = standingJournals(document);
+    if (const QString journal = decodedName(change.journal);
+        change.state != ChangeState::Undone && !change.files.empty() && !standing.contains(journal)) {
+        document.setProperty(kStandingJournals, standing + QStringList{journal});
+    }
+
     const bool onlyRootFiles = change.dirs.empty() && !change.files.empty();
     document.reloadAfterChange(onlyRootFiles ? std::vector{std::string()} : change.dirs);
 }
@@ -164,6 +183,8 @@ void endChange(Document& document, ChangeEnd how, const core::ChangeRecord& chan
         [&document, how, done = std::move(done)](const core::Result<core::ChangeRecord>& result) {
             done(result);
             if (result && how == ChangeEnd::Undo) {
+                // A change to several brokers has a journal for each, so its undo may name another than the one kept.
+                document.setProperty(kStandingJournals, standingJournals(document).mid(0, standingJournals(document).size() - 1));
                 emit document.changeUndone();
             }
             if (result) {

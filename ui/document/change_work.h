@@ -37,6 +37,8 @@ QString changedDirs(const core::ChangeRecord& change, const QString& otherwise);
 
 /// Reads the document anew after the change was made, resumed or undone.
 void reloadAfter(Document& document, const core::ChangeRecord& change);
+/// Files were changed in this document, and that was not undone.
+bool hasStandingChange(const Document& document);
 /// What `path` is called since a change or its undo renamed it or its directory; otherwise `path`. Blocks: for a job.
 std::string pathAfterChanges(const std::string& path, const std::string& backupRoot);
 

@@ -2,6 +2,7 @@
 
 #include <QLabel>
 #include <QPainter>
+#include <QTimer>
 
 #include <algorithm>
 
@@ -20,6 +21,32 @@ Banner::Message wordedBy(const std::function<Banner::Message()>& word)
     Banner::Message message = word();
     message.word = word;
     return message;
+}
+
+constexpr int kBannerGap = 8;
+
+/// Raises `box` until it covers no button and no other banner. Where there is no such place, it stays.
+QRect clearOfControls(const Banner& banner, const QRect& box)
+{
+    std::vector<QRect> taken;
+    for (const QWidget* const other : banner.window()->findChildren<QWidget*>()) {
+        // A drawer's handle is as high as the page, and can be pressed anywhere.
+        const bool isButton = qobject_cast<const QAbstractButton*>(other) != nullptr && other->height() < 2 * other->width();
+        const bool counts = isButton || qobject_cast<const Banner*>(other) != nullptr;
+        if (counts && other->isVisible() && other->window() == banner.window() && !banner.isAncestorOf(other)) {
+            const QPoint corner = banner.parentWidget()->mapFromGlobal(other->mapToGlobal(QPoint()));
+            taken.push_back(other->visibleRegion().boundingRect().translated(corner));
+        }
+    }
+
+    std::ranges::sort(taken, std::greater(), &QRect::bottom);
+    QRect raised = box;
+    for (const QRect& control : taken) {
+        if (control.intersects(raised)) {
+            raised.moveBottom(control.top() - scaled(kBannerGap));
+        }
+    }
+    return raised.top() >= 0 ? raised : box;
 }
 
 } // namespace
@@ -56,7 +83,7 @@ void Banner::place()
         return;
     }
     constexpr int kButtonRowHeight = 48; // many pages end with one
-    const int gap = scaled(8);
+    const int gap = scaled(kBannerGap);
     const int footerHeight = footer_ != nullptr && !footer_->isHidden() ? footer_->height() : 0;
     const QRect area = parentWidget()->rect().adjusted(gap, 0, -gap, -scaled(kButtonRowHeight) - footerHeight);
 
@@ -70,14 +97,7 @@ void Banner::place()
     box.setHeight(sizeHint().height());
     box.moveCenter(area.center());
     box.moveBottom(area.bottom());
-
-    for (const Banner* const other : window()->findChildren<Banner*>()) {
-        const QRect taken(parentWidget()->mapFromGlobal(other->mapToGlobal(QPoint())), other->size());
-        if (other != this && other->isVisible() && taken.intersects(box)) {
-            box.moveBottom(taken.top() - gap);
-        }
-    }
-    setGeometry(box);
+    setGeometry(clearOfControls(*this, box));
     raise();
 }
 
@@ -175,6 +195,8 @@ void Banner::paintEvent(QPaintEvent*)
     const bool warns = messages_.empty() || messages_.front().warning;
     const QColor ground = warns ? tints.background(Look::Slow) : tints.color(Tint::AccentBackground);
     if (overlays_) {
+        // A button can come later, as Rebuild does when the check has ended. It makes Qt paint what lies over it.
+        QTimer::singleShot(0, this, [this] { setGeometry(clearOfControls(*this, geometry())); });
         drawPanel(&painter, rect(), ground, warns ? tints.foreground(Look::Slow) : tints.color(Tint::Accent),
                   kCornerRadius);
         return;

@@ -234,6 +234,12 @@ core::StartPermission permissionInBar(const Document& document)
     return {};
 }
 
+/// "This log will load, but …" repeats the problem that the first line names.
+bool onlyKeepsAProblem(const core::NextStartup& startup)
+{
+    return std::string_view(startup.headline.sentence.many).starts_with("%1, but ");
+}
+
 /// Returns what the second line says of the next start, after the warning that it may set.
 QString addStart(const Document& document, BarContent& bar)
 {
@@ -243,11 +249,12 @@ QString addStart(const Document& document, BarContent& bar)
     if (document.starts().isChanged()) {
         start.headline = VerdictBar::tr("%1 (assumed)").arg(start.headline);
     }
-    QString predicted = isPredicted ? start.headline : QString();
+    const core::NextStartup& startup = checks.verdict().startup;
+    const bool startDoesHarm = start.look == Look::Block || startup.lostRecords > 0;
+    QString predicted = isPredicted && (startDoesHarm || !onlyKeepsAProblem(startup)) ? start.headline : QString();
 
     // A partition that was opened alone has no permission.
     const core::StartPermission permission = permissionInBar(document);
-    const bool startDoesHarm = start.look == Look::Block || checks.verdict().startup.lostRecords > 0;
     if (permission.brokers.empty() && isPredicted && startDoesHarm) {
         bar.warning = closedParagraphOf({predicted});
         return {};
@@ -401,6 +408,9 @@ BarContent barContentOf(Document& document, const QuickRebuild& rebuild, const B
     }
 
     bar.secondLine = closedParagraphOf({start, remarkOn(document, bar), followUps});
+    if (bar.words.look == Look::Ok && !ShownAffected::of(document).followUps().empty()) {
+        bar.words.look = Look::Info; // a green tick would say that nothing is left to do
+    }
     if (pageHasButton(document, place.page, bar.words.button)) {
         bar.words.button = BarButton::None;
     }

@@ -4,6 +4,7 @@
 #include <QProgressBar>
 #include <QPushButton>
 
+#include "ui/document/change_work.h"
 #include "ui/document/checks.h"
 #include "ui/document/document.h"
 #include "ui/document/jobs.h"
@@ -38,7 +39,7 @@ QString accessText(const Document& document)
     if (document.isLive()) {
         return StatusLine::tr("Broker is running");
     }
-    if (document.hasWritten() || document.isOutdated()) {
+    if (hasStandingChange(document) || document.isOutdated()) {
         return StatusLine::tr("Files changed");
     }
     return document.isOnDisk() ? QString() : StatusLine::tr("Read-only");

@@ -204,6 +204,7 @@ private Q_SLOTS:
             }
             w.expect(u"verdict"_s, {u"has no problem now. 314 records need a follow-up."_s});
             QVERIFY(!w.textOf(u"verdict"_s).contains(u"Nothing to do"));
+            QCOMPARE(w.window().verdictBar()->words().look, ui::Look::Info);
             w.expect(u"followUp"_s, {u"up to 314 records"_s, u"1,981 to 2,294"_s, u"16:14:24"_s, u"16:37:35"_s,
                                      u"invoices and warehouse"_s, u"292 ordinary or committed, 15 aborted and 7 "_s});
             w.expect(u"followUp"_s, {u"committed offset 3,301"_s});
@@ -254,8 +255,34 @@ private Q_SLOTS:
         w.click(u"followUp.done"_s);
         QTRY_VERIFY_WITH_TIMEOUT(w.shown(u"followUp"_s) == nullptr && w.shown(u"health.verified"_s) != nullptr, 60'000);
         QCOMPARE(namesAndTimesBelow(w.demo()), files);
+        QTRY_COMPARE(w.window().verdictBar()->words().look, ui::Look::Ok);
         w.open(w.orders());
         QVERIFY(w.shown(u"verdict.followUp"_s) == nullptr);
+    }
+
+    void anUndoLeavesNoTraceOfTheChange()
+    {
+        AffectedWindow w;
+        w.open(w.orders());
+        const auto saysChanged = [&w] {
+            return std::ranges::count(w.window().findChildren<QLabel*>(), u"Files changed"_s, &QLabel::text) > 0;
+        };
+        QVERIFY(!w.textOf(u"verdict"_s).contains(u"will load"));
+        w.click(u"verdict.primary"_s);
+        QVERIFY(saysChanged());
+
+        w.click(u"health.undo"_s);
+        ui::Banner& banner = *w.window().banner();
+        QTRY_VERIFY(banner.text().contains(u"was undone"));
+        w.idle();
+        QVERIFY(!saysChanged());
+
+        // Where the page has its buttons depends on the fonts, so this one is put right under the message.
+        QPushButton late(u"Rebuild"_s, &w.window());
+        late.move(banner.geometry().center());
+        late.show();
+        banner.raise();
+        QTRY_VERIFY(!banner.geometry().intersects(late.geometry()));
     }
 
     void besideAProblemTheFollowUpIsFolded()
@@ -460,3 +487,4 @@ private Q_SLOTS:
 
 QTEST_MAIN(TestFollowUpView)
 #include "tst_follow_up_view.moc"
+#include "ui/window/verdict_bar.h"
