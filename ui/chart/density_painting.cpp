@@ -105,8 +105,9 @@ void DensityPlot::drawGrid(QPainter& painter, IndexFile file) const
     const double textHeight = QFontMetricsF(smallFont()).height();
     for (const double density : picture().gridDensities(0.8 * textHeight / std::max(lane.height(), 1.0))) {
         const double y = std::round(yOf(file, picture().heightOf(density)));
-        drawElided(&painter, {0, y - textHeight, lane.left() - 8, 2 * textHeight}, localized(core::densityArg(density)),
-                   smallFont(), tints.color(Tint::Text2), Qt::AlignRight);
+        const double middle = std::min(y, lane.bottom() - textHeight / 4); // clear of the next lane's name
+        drawElided(&painter, {0, middle - textHeight, lane.left() - 8, 2 * textHeight},
+                   localized(core::densityArg(density)), smallFont(), tints.color(Tint::Text2), Qt::AlignRight);
         painter.fillRect(QRectF(lane.left(), y, lane.width(), 1), faded(tints.color(Tint::Line), 0.5F));
     }
     painter.fillRect(QRectF(lane.left(), lane.bottom(), lane.width(), 1), tints.color(Tint::LineStrong));
@@ -196,7 +197,8 @@ void DensityPlot::drawOverBars(QPainter& painter, IndexFile file) const
         // A single wrong entry is a line through the lane. Many must leave the density in sight.
         const double height =
             picture().of(file).wrong.size() <= kFewWrongBars ? 1 : std::max(picture().heightOf(bar), 0.5);
-        painter.fillRect(column(bar.left, bar.right, height), tints.foreground(Look::Wrong));
+        painter.fillRect(column(bar.left, bar.right, height), faded(tints.foreground(Look::Wrong), 0.3F));
+        painter.fillRect(column(bar.left, std::min(bar.right, bar.left + 2), height), tints.foreground(Look::Wrong));
     }
 }
 

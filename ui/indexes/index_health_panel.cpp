@@ -217,6 +217,7 @@ IndexHealthPanel::IndexHealthPanel(const ViewContext& context, QWidget* parent)
     table_->setModel(model_);
     table_->setItemDelegate(new RemarkDelegate(table_));
     table_->setMinimumHeight(1);
+    table_->setOptionalColumns({IndexHealthModel::kState}, 6); // the glyphs and their tool tips say the same
     note_->setWrapping(3);
     QBoxLayout* const actions = layRow(nullptr, {button_, undo_, boxStretch()}, {}, 16);
     // The texts grow upwards, so the button stays where it is.

@@ -12,7 +12,6 @@
 #include "ui/document/document.h"
 #include "ui/document/jobs.h"
 #include "ui/document/preferences.h"
-#include "ui/widgets/elided_label.h"
 #include "ui/widgets/fonts.h"
 #include "ui/widgets/icons.h"
 #include "ui/widgets/panel_header.h"
@@ -49,7 +48,6 @@ GoTarget parseTimeOfDay(const QString& text, const std::vector<ValueRange>& rang
 IndexLookup::IndexLookup(const ViewContext& context, QWidget* parent)
     : QWidget(parent)
     , context_(context)
-    , label_(new ElidedLabel(this))
     , play_(newIconButton(this, "play", "indexes.play", [this] { togglePlayer(); }))
     , stepper_(new Stepper(this))
     , field_(new QLineEdit(this))
@@ -57,7 +55,7 @@ IndexLookup::IndexLookup(const ViewContext& context, QWidget* parent)
     field_->setObjectName(QStringLiteral("indexes.lookup"));
     field_->setClearButtonEnabled(true);
     field_->addAction(icon(QStringLiteral("find")), QLineEdit::LeadingPosition);
-    layRow(this, {label_, play_, stepper_, field_}, {}, 6);
+    layRow(this, {play_, stepper_, field_}, {}, 6);
 
     player_.setInterval(1200);
     player_.callOnTimeout(this, [this] { showFrame(frame_ + 1); });
@@ -199,18 +197,18 @@ void IndexLookup::showFrame(std::size_t frame)
 void IndexLookup::refresh()
 {
     const std::size_t frames = replay_ == nullptr ? 0 : replay_->frames.size();
-    label_->setText(tr("Look up an offset or time"));
-    label_->setVisible(frames == 0);
-    setQuiet(label_, secondaryFont());
     play_->setVisible(frames > 0);
     play_->setIcon(icon(player_.isActive() ? QStringLiteral("stop") : QStringLiteral("play")));
     setName(play_, player_.isActive() ? tr("Stop") : tr("Replay the lookup"));
     stepper_->setVisible(frames > 0);
     stepper_->setTexts(tr("Step %1 of %2").arg(frame_ + 1).arg(frames), tr("Previous step"), tr("Next step"));
     stepper_->setAvailable(frame_ > 0, frame_ + 1 < frames);
-    field_->setAccessibleName(label_->text());
-    field_->setMinimumSize(scaled(112), scaled(26));
-    field_->setMaximumSize(scaled(target_.kind == GoTarget::Kind::Time ? 236 : 176), scaled(26));
+    field_->setPlaceholderText(tr("Look up an offset or time"));
+    field_->setAccessibleName(field_->placeholderText());
+
+    const int widest = scaled(frames == 0 || target_.kind == GoTarget::Kind::Time ? 236 : 176);
+    field_->setMinimumSize(frames == 0 ? widest : scaled(112), scaled(26));
+    field_->setMaximumSize(widest, scaled(26));
 }
 
 } // namespace ui

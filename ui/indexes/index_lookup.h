@@ -16,7 +16,6 @@ class QToolButton;
 
 namespace ui {
 
-class ElidedLabel;
 class Stepper;
 
 class IndexLookup : public QWidget {
@@ -48,7 +47,6 @@ private:
     void refresh();
 
     ViewContext context_;
-    ElidedLabel* label_;
     QToolButton* play_;
     Stepper* stepper_;
     QLineEdit* field_;

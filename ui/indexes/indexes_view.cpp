@@ -28,6 +28,7 @@
 #include "ui/indexes/indexes_table.h"
 #include "ui/widgets/answer_line.h"
 #include "ui/widgets/elided_label.h"
+#include "ui/widgets/fold_row.h"
 #include "ui/widgets/fonts.h"
 #include "ui/widgets/panel_header.h"
 #include "ui/widgets/row_table.h"
@@ -56,6 +57,7 @@ IndexesView::IndexesView(const ViewContext& context, QWidget* parent)
     , effect_(new AnswerLine(area_->widget()))
     , aside_(new ElidedLabel(effect_))
     , files_(new ChoiceButtons(3, header_))
+    , fold_(new FoldRow(area_->widget()))
     , table_(new RowTable(area_->widget()))
     , model_(new IndexEntriesModel(context.document, this))
     , panel_(new IndexHealthPanel(context, page_->widget()))
@@ -64,6 +66,7 @@ IndexesView::IndexesView(const ViewContext& context, QWidget* parent)
     area_->setObjectName(QStringLiteral("indexes.file"));
     files_->setObjectName(QStringLiteral("indexes.files"));
     table_->setObjectName(QStringLiteral("indexes.entries"));
+    fold_->setObjectName(QStringLiteral("indexes.foldEntries"));
     table_->setModel(model_);
     table_->setItemDelegate(new RemarkDelegate(table_));
     header_->add(files_);
@@ -71,7 +74,7 @@ IndexesView::IndexesView(const ViewContext& context, QWidget* parent)
     effect_->setTinted();
     effect_->layout()->addWidget(aside_);
     // Only the entries scroll in a low window, so the chart and the Rebuild button stay in sight.
-    layColumn(area_->widget(), {header_, diagram_, effect_, {table_, 1}});
+    layColumn(area_->widget(), {header_, diagram_, effect_, fold_, {table_, 1}})->addStretch();
     area_->setFocusPolicy(Qt::NoFocus);
     area_->setMinimumHeight(1);
     belowChart_ = layRow(nullptr, {{area_, 1}, panel_});
@@ -80,19 +83,9 @@ IndexesView::IndexesView(const ViewContext& context, QWidget* parent)
     page_->setFocusPolicy(Qt::NoFocus);
     layColumn(this, {page_});
     state_->hide();
-    QWidget* before = nullptr; // the parts were not made in the order in which they stand
-    for (QWidget* const part : std::initializer_list<QWidget*>{chart_, files_, lookup_, diagram_, table_, panel_}) {
-        for (QWidget* const stop :
-             QList{part} + (part == table_ ? QList<QWidget*>() : part->findChildren<QWidget*>())) {
-            if ((stop->focusPolicy() & Qt::TabFocus) != 0 && stop->focusProxy() == nullptr) {
-                before != nullptr ? setTabOrder(before, stop) : void();
-                before = stop;
-            }
-        }
-    }
     // With the table as its focus proxy, the Tab key would skip everything above the table.
     setFocusPolicy(Qt::ClickFocus);
-    onEvent(this, {QEvent::FocusIn}, [this] { table_->setFocus(Qt::OtherFocusReason); });
+    onEvent(this, {QEvent::FocusIn}, [this] { (table_->isHidden() ? panel_->findChild<RowTable*>() : table_)->setFocus(); });
     connectParts();
 
     Document* const document = &context.document;
@@ -160,6 +153,11 @@ void IndexesView::connectParts()
     });
     connect(table_, &RowTable::rowChosen, this,
             [chooseEntry](const QModelIndex& index) { chooseEntry(static_cast<std::size_t>(index.row())); });
+    connect(fold_, &FoldRow::toggled, this, [this](bool isOpen) {
+        wantsEntries_ = isOpen;
+        resizeEvent(nullptr);
+        table_->scrollTo(table_->currentIndex(), QAbstractItemView::PositionAtCenter);
+    });
     connect(table_, &RowTable::rowEntered, this, &IndexesView::showBytes);
     lookup_->setShownTimes([this] { return chart_->shownTimes(); });
     connect(lookup_, &IndexLookup::changed, this, &IndexesView::followLookup);
@@ -224,9 +222,10 @@ void IndexesView::showOnly(Parts parts)
     parts_ = parts;
     belowChart_->setDirection(QBoxLayout::TopToBottom);
     table_->setVisible(parts == Parts::Entries);
+    fold_->hide();
 }
 
-/// The chart gets what the diagram and a few whole rows of entries leave. A lookup takes its room from those rows.
+/// The chart gets what the diagram and the entries leave. A lookup takes its room from the entries, or from their fold.
 void IndexesView::shareHeight()
 {
     constexpr int kLookupDiagram = 156;
@@ -236,15 +235,23 @@ void IndexesView::shareHeight()
         return;
     }
 
-    constexpr int kBars = 96; // the header, the answer and the titles of the columns
-    const bool isHigh = height() >= scaled(600);
-    const int diagram = scaled(isHigh ? 134 : 112);
-    const int rows = (isHigh ? 5 : 4) * table_->verticalHeader()->defaultSectionSize();
-    const int leastChart = scaled(height() < scaled(360) ? 124 : 150);
+    const bool isHigh = height() >= scaled(620);
+    const bool showsEntries = wantsEntries_.value_or(isHigh);
+    const bool looksUp = lookup_->replay() != nullptr;
+    const QSignalBlocker notByUser(fold_);
+    fold_->setChecked(showsEntries);
+    fold_->setVisible(showsEntries || !looksUp);
+    table_->setVisible(showsEntries);
+
+    constexpr int kBars = 96; // the header, the answer and the fold
+    constexpr int kColumnTitles = 27;
+    const int diagram = scaled(isHigh ? 134 : 122);
+    const int entries = showsEntries ? scaled(kColumnTitles) + 4 * table_->verticalHeader()->defaultSectionSize() : 0;
+    const int leastChart = scaled(height() < scaled(360) ? 124 : 140);
     const bool scrollsAnyway = height() - leastChart < scaled(kLeastBelowChart);
-    const int spare = scrollsAnyway ? scaled(190) : height() - diagram - scaled(kBars) - rows;
-    chart_->setFixedHeight(std::clamp(spare, leastChart, scaled(300)));
-    diagram_->setFixedHeight(lookup_->replay() != nullptr ? scaled(kLookupDiagram) : diagram);
+    const int spare = scrollsAnyway ? scaled(250) : height() - diagram - scaled(kBars) - entries;
+    chart_->setFixedHeight(std::clamp(spare, leastChart, scaled(380)));
+    diagram_->setFixedHeight(looksUp ? scaled(kLookupDiagram) : diagram);
 }
 
 void IndexesView::resizeEvent(QResizeEvent*)
@@ -269,7 +276,7 @@ void IndexesView::fitPage()
         panel_->setMaximumWidth(QWIDGETSIZE_MAX);
     }
 
-    const int fileHeight = scaled(350); // the diagram with its header, answer and a few entries
+    const int fileHeight = scaled(table_->isHidden() ? 230 : 380); // the diagram with its header, answer and entries
     const int panelHeight = isStacked ? scaled(360) : 0;
     area_->setMinimumHeight(scrolls ? fileHeight : 1);
     area_->setMaximumHeight(scrolls ? fileHeight : QWIDGETSIZE_MAX);
@@ -689,6 +696,7 @@ void IndexesView::refresh()
     }
     const core::SegmentIndexHealth& segment = health_->segments[row()];
     const core::IndexFileHealth& file = segment.of(focus_.file);
+    fold_->setText(tr("%Ln entry(s) in this file", nullptr, pluralCount(file.entries)));
     files_->setChosen(static_cast<int>(focus_.file));
     const int offset = static_cast<int>(formatOffset(segment.end.value).size()) + 1;
     const int position = static_cast<int>(formatCount(segment.logBytes).size()) + 1;

@@ -18,6 +18,7 @@ namespace ui {
 class AnswerLine;
 class ChoiceButtons;
 class ElidedLabel;
+class FoldRow;
 class IndexChart;
 class IndexDiagram;
 class IndexEntriesModel;
@@ -96,6 +97,7 @@ private:
     AnswerLine* effect_;
     ElidedLabel* aside_;
     ChoiceButtons* files_;
+    FoldRow* fold_; // of the table
     RowTable* table_;
     IndexEntriesModel* model_;
     IndexHealthPanel* panel_;
@@ -103,6 +105,7 @@ private:
     std::shared_ptr<const core::PartitionDir> partition_; // that the rest is about
     std::optional<core::Offset> base_;
     core::IndexFocus focus_;
+    std::optional<bool> wantsEntries_; // until the user says so, a high page shows them
     QTimer judgeSoon_;
     bool stale_ = true;    // the findings changed while the page was hidden
     bool follows_ = true;  // what is shown comes from the selection, not from a choice made here

@@ -131,36 +131,50 @@ public:
             }
         }
         std::ranges::stable_sort(picture_.pins, {}, &IndexPicture::Pin::severity);
-        widenScale();
+        fitScale();
         return std::move(picture_);
     }
 
 private:
     /// A wrong entry or a restart can leave a tiny gap, and a faulty index a huge one. The scale follows neither.
-    void widenScale()
+    std::vector<double> densitiesToFit() const
     {
-        constexpr double kMargin = 1.6;
         constexpr double kLowestDensity = 0.1;
+        constexpr double kEntriesOfAverage = 3;
+        std::vector<double> densities;
         const IndexPicture::Lane& lane = picture_.of(IndexFile::OffsetIndex);
         for (const std::vector<PictureBar>* const bars : {&lane.actual, &lane.expected}) {
             for (const PictureBar& bar : *bars) {
-                const bool isSliver = bar.right - bar.left < axis_.pitch / 3;
-                if (isSliver || bar.entries < 1 || bar.bytes <= 0) {
-                    continue;
-                }
-                picture_.ceiling = std::max(picture_.ceiling, std::min(bar.density(), densityLimit_) * kMargin);
-
-                const double decade = std::pow(10.0, std::floor(std::log10(std::max(bar.density(), kLowestDensity))));
                 const auto coversBar = [&bar](const IndexPicture::Box& box) {
                     return box.left < bar.right && bar.left < box.right;
                 };
-                if (decade < picture_.floor &&
-                    (bars == &lane.expected || std::ranges::none_of(picture_.boxes, coversBar))) {
-                    picture_.floor = decade / kMargin;
+                const bool isSliver = bar.right - bar.left < axis_.pitch / 3 && bar.entries < kEntriesOfAverage;
+                const bool isFaulty = bars == &lane.actual && std::ranges::any_of(picture_.boxes, coversBar);
+                if (!isSliver && !isFaulty && bar.entries >= 1 && bar.bytes > 0) {
+                    densities.push_back(std::max(kLowestDensity, std::min(bar.density(), densityLimit_)));
                 }
             }
         }
+        return densities.empty() ? std::vector{legalDensity_} : densities;
     }
+
+    /// The scale is linear from zero, so that half the entries are half the height, unless that would flatten the
+    /// sparsest part. Its ends are round numbers, which keeps it still while the view moves.
+    void fitScale()
+    {
+        constexpr double kWidestLinearRatio = 20;
+        constexpr double kHeadroom = 1.15;
+        constexpr double kLogMargin = 1.6;
+        const auto [lowest, highest] = std::ranges::minmax(densitiesToFit());
+        const double unit = decadeBelow(highest) / 2;
+        picture_.ceiling = std::ceil(highest * kHeadroom / unit) * unit;
+        if (highest > lowest * kWidestLinearRatio) {
+            picture_.floor = decadeBelow(lowest) / kLogMargin;
+            picture_.ceiling *= kLogMargin;
+        }
+    }
+
+    static double decadeBelow(double density) { return std::pow(10.0, std::floor(std::log10(density))); }
 
     double xOf(std::int64_t offset) const
     {
@@ -416,12 +430,29 @@ bool isSegmentInSight(const SegmentIndexHealth& segment, const IndexAxis& axis)
 double IndexPicture::heightOf(double density) const
 {
     constexpr double kLeastHeight = 0.03; // a sparse index must not look absent
-    return density > 0 ? std::clamp(std::log(density / floor) / std::log(ceiling / floor), kLeastHeight, 1.0) : 0;
+    if (density <= 0) {
+        return 0;
+    }
+    const double height = floor > 0 ? std::log(density / floor) / std::log(ceiling / floor) : density / ceiling;
+    return std::clamp(height, kLeastHeight, 1.0);
 }
 
 std::vector<double> IndexPicture::gridDensities(double leastHeight) const
 {
     std::vector<double> densities;
+    if (floor <= 0) {
+        constexpr double kLeastShare = 0.24; // more lines would be clutter
+        const double least = ceiling * std::max(leastHeight, kLeastShare);
+        const double decade = std::pow(10.0, std::floor(std::log10(least)));
+        constexpr std::array kRoundFactors{1, 2, 5, 10};
+        const auto isEnough = [&](int factor) { return factor * decade >= least; };
+        const double step = decade * *std::find_if(kRoundFactors.begin(), kRoundFactors.end() - 1, isEnough);
+        for (int line = 0; line * step < ceiling; ++line) {
+            densities.push_back(line * step);
+        }
+        return densities;
+    }
+
     for (auto power = static_cast<int>(std::ceil(std::log10(floor))); power <= std::log10(ceiling); ++power) {
         const double density = std::pow(10.0, power);
         if (densities.empty() || heightOf(density) - heightOf(densities.back()) >= leastHeight) {
@@ -438,7 +469,7 @@ std::vector<std::vector<IndexPicture::Point>> IndexPicture::outlinesOf(const std
     constexpr double kSlopeOfAverage = 4;
     constexpr double kCliff = 0.3; // a higher step has no slope, as where an index ends
     constexpr double kInvisibleStep = 0.004;
-    std::vector<double> heights(bars.size()); // each takes logarithms
+    std::vector<double> heights(bars.size()); // each can take logarithms
     std::ranges::transform(bars, heights.begin(), [this](const Bar& bar) { return heightOf(bar); });
 
     std::vector<std::vector<Point>> outlines;

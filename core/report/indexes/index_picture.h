@@ -77,15 +77,15 @@ struct IndexPicture {
     std::vector<Hole> holes;
     std::vector<Pin> pins;       // worst first
     std::vector<double> borders; // between segments that are wide enough
-    double floor = 6;            // entries per MiB at the bottom of both lanes, whose scale is logarithmic
-    double ceiling = 3000;       // and at their top
+    double floor = 0;            // entries per MiB at the bottom of both lanes; above 0, their scale is logarithmic
+    double ceiling = 1;          // and at their top
     bool isEstimated = false;    // a segment has only its average, from the file sizes
 
     const Lane& of(IndexFile file) const { return lanes.at(static_cast<std::size_t>(file)); }
     /// From 0 to 1.
     double heightOf(double density) const;
     double heightOf(const Bar& bar) const { return heightOf(bar.density()); }
-    /// The powers of ten on the scale, rising. Some are left out if they would be less than `leastHeight` apart.
+    /// Round numbers on the scale, rising, and at least `leastHeight` apart.
     std::vector<double> gridDensities(double leastHeight) const;
     /// The upper edge of each run of bars that touch.
     std::vector<std::vector<Point>> outlinesOf(const std::vector<Bar>& bars) const;

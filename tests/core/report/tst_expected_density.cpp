@@ -96,13 +96,13 @@ test::FileMap filesOfOldBroker(const std::string& dir)
 class TestExpectedDensity : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void aHealthyIndexIsLevelOnALogarithmicAxis()
+    void aHealthyIndexIsLevelOnAnAxisThatFitsIt()
     {
         Densities densities(recordsAtSeconds().files());
         QCOMPARE(densities.says(IndexFile::OffsetIndex), u"As expected. A fetch scans at most 5070 bytes.");
         const IndexPicture& picture = densities.picture;
-        QCOMPARE(picture.gridDensities(0), (std::vector<double>{10, 100, 1000}));
-        QCOMPARE(picture.heightOf(1000) - picture.heightOf(100), picture.heightOf(100) - picture.heightOf(10));
+        QCOMPARE(picture.gridDensities(0), (std::vector<double>{0, 100, 200}));
+        QCOMPARE(picture.heightOf(200), 0.8);
         for (const IndexPicture::Lane& lane : densities.picture.lanes) {
             QVERIFY(lane.stretches.empty() && !lane.actual.empty() && lane.expected.size() == lane.actual.size());
             for (const IndexPicture::Bar& bar : lane.actual) {

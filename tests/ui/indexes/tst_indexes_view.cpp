@@ -376,6 +376,7 @@ private Q_SLOTS:
         const Page page(folder);
         const std::uint64_t position = 33 * test::SegmentBuilder().records(3, 500).log().size();
         QCOMPARE(page.shown(), u"1209 .index 10"_s);
+        page.click("indexes.foldEntries");
         QCOMPARE(lastCell(*page.entries()->model(), 9), u"start of batch 1299 to 1301|"_s);
         QCOMPARE(lastCell(*page.entries()->model(), 10),
                  u"byte 7 of batch 1308 to 1310|should be position %1"_s.arg(position));
@@ -502,6 +503,25 @@ private Q_SLOTS:
         QCOMPARE(page.shown(), u"1209 .index 100"_s);
     }
 
+    void onALaptopThePlotsHaveTheRoomOfTheEntries()
+    {
+        const Folder folder(damagedOrders());
+        const Page page(folder);
+        page.window->resize(1366, 768);
+        page.settle();
+        QVERIFY(!page.entries()->isVisible());
+        const core::IndexPicture& picture = page.plot()->picture();
+        for (const core::IndexFile file : core::kSparseIndexes) {
+            QVERIFY(page.plot()->laneOf(file).height() >= 90);
+            QVERIFY(picture.heightOf(picture.of(file).expected.at(0)) > 0.7);
+        }
+
+        const QScrollBar* const bar = page.child<QScrollArea>("indexes.file")->verticalScrollBar();
+        QCOMPARE(bar->maximum(), 0);
+        page.lookUp(u"1314"_s);
+        QCOMPARE(bar->maximum(), 0);
+    }
+
     void longOffsetsFitASmallScreenAndShowInFull()
     {
         test::PartitionBuilder made;
@@ -513,6 +533,7 @@ private Q_SLOTS:
         const Page page(folder);
         page.window->resize(1366, 768);
         page.settle();
+        page.click("indexes.foldEntries");
         QVERIFY(page.entries()->viewport()->visibleRegion().boundingRect().height() >= 4 * page.entries()->rowHeight(0));
         QCOMPARE(page.health()->model()->index(0, ui::IndexHealthModel::kFirstFile).data(), u"19"_s);
 
@@ -554,7 +575,7 @@ private Q_SLOTS:
         page.window->resize(1366, 680);
         page.settle();
         QVERIFY(!gaps->isVisible());
-        page.window->resize(1440, 980);
+        page.window->resize(1440, 1300);
         page.settle();
         QVERIFY(gaps->isVisible());
         test::chooseInMore(*page.window, u"Previous Index Problem"_s);
@@ -618,6 +639,7 @@ private Q_SLOTS:
         QCOMPARE(ui::scaled(100), 200);
         page.window->resize(1366, 768);
         page.settle();
+        page.click("indexes.foldEntries");
         const auto* const area = page.child<QScrollArea>("indexes.page");
         for (ui::RowTable* const table : {page.entries(), page.health()}) {
             area->verticalScrollBar()->setValue(table->mapTo(area->widget(), QPoint()).y());
