@@ -73,6 +73,11 @@ void paintWayToStop(QPainter& painter, std::span<const ConsumerLane::Flag> flags
     painter.drawPolygon(QPolygonF({tip, tip + QPointF(-2 * reach, -reach), tip + QPointF(-2 * reach, reach)}));
 }
 
+QString sentenceOfSign(const FetchSign& sign)
+{
+    return sign.isCrowd ? sign.labels.front().words : localized(core::effectSentence(sign.effect));
+}
+
 bool touchesSign(const QRectF& box, const FetchSign& sign)
 {
     return box.intersects(sign.box) ||
@@ -93,7 +98,7 @@ ConsumerLane::ConsumerLane(const TimelineCanvas& canvas, QWidget* parent)
         }
         for (const FetchSign& sign : signs()) {
             if (!sign.labels.empty()) {
-                lines << localized(core::effectSentence(sign.effect));
+                lines << sentenceOfSign(sign);
             }
         }
         return lines.join(u'\n');
@@ -107,7 +112,7 @@ ConsumerLane::ConsumerLane(const TimelineCanvas& canvas, QWidget* parent)
             return describe(*flag);
         }
         const std::optional<FetchSign> sign = signAt(place);
-        return sign ? localized(core::effectSentence(sign->effect)) : QString();
+        return sign ? sentenceOfSign(*sign) : QString();
     });
 }
 
@@ -307,14 +312,13 @@ void ConsumerLane::paintEvent(QPaintEvent* /*event*/)
     painter.setRenderHint(QPainter::Antialiasing);
     const std::vector<FetchSign> placed = signs();
     const std::vector<Flag> shown = flagsBeside(placed);
-    for (const Flag& flag : shown) {
-        paintFlag(painter, flag);
-    }
     paintWayToStop(painter, shown, placed);
-
     painter.setClipRect(rect().adjusted(TimelinePainter::gutter() - 2, 0, 0, 0));
     paintFetchSigns(painter, placed);
     painter.setClipping(false);
+    for (const Flag& flag : shown) {
+        paintFlag(painter, flag);
+    }
     if (hasFocus()) {
         drawFocus(&painter, focused_ < shown.size() ? shown[focused_].box.toRect().adjusted(-4, 0, 4, 1) : rect(),
                   false);

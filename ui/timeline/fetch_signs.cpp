@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "core/broker/fetch/effect_text.h"
 #include "core/diagnosis/incidents/incident.h"
@@ -23,6 +24,7 @@ constexpr int kStartsHeight = 6;
 constexpr int kLeastArrowWidth = 12;
 constexpr int kArrowHeadReach = 5;
 constexpr int kSignLabelGap = 7;
+constexpr std::size_t kMostSignedPlaces = 12;
 
 class SignWords {
     Q_DECLARE_TR_FUNCTIONS(ui::ConsumerLane)
@@ -231,9 +233,69 @@ FetchSign widenedOverNeighbours(FetchSign sign, std::span<const FetchSign> all)
     return sign;
 }
 
+/// All signs in view as one.
+class SignCrowd {
+public:
+    void add(const FetchSign& sign, const FetchFault& fault)
+    {
+        // Where consumers stop, the fault's other signs only tell what follows from that.
+        if (sign.effect.kind != EffectKind::Stops && fault.effects->first(EffectKind::Stops) != nullptr) {
+            return;
+        }
+        if (places_.empty() || sign.effect.from < *places_.begin()) {
+            first_ = sign;
+        }
+        places_.insert(sign.effect.from);
+        box_ |= sign.effect.isExact ? sign.box : sign.box | sign.starts;
+        isExact_ = isExact_ && sign.effect.isExact;
+        (sign.isSkip() ? skips_ : stops_) = true;
+    }
+
+    bool isTooMany() const { return places_.size() > kMostSignedPlaces; }
+
+    FetchSign sign(double laneRight) const
+    {
+        const QRectF lane(QPointF(TimelinePainter::gutter(), 0), QPointF(laneRight, box_.bottom()));
+        FetchSign sign{.effect = first_.effect, .finding = first_.finding, .box = box_ & lane, .isCrowd = true};
+        sign.starts = sign.box;
+
+        FetchSign::Label label = measuredLabel(sign, words());
+        if (label.box.width() + 2 * scaled(kSignLabelGap) < sign.box.width()) {
+            label.box.moveLeft(sign.box.center().x() - label.box.width() / 2);
+        } else if (label.box.right() > laneRight) {
+            label.box.moveRight(sign.box.left() - scaled(kSignLabelGap));
+        }
+        sign.labels = {label};
+        return sign;
+    }
+
+private:
+    QString words() const
+    {
+        const QString count = formatCount(places_.size()) + QLatin1String(isExact_ ? "" : "+");
+        if (skips_ && stops_) {
+            return SignWords::tr("Consumers stop or jump at %1 places").arg(count);
+        }
+        return (skips_ ? SignWords::tr("Fetches jump at %1 places") : SignWords::tr("Consumers stop at %1 places"))
+            .arg(count);
+    }
+
+    std::set<core::Offset> places_;
+    FetchSign first_;
+    QRectF box_;
+    bool isExact_ = true;
+    bool skips_ = false;
+    bool stops_ = false;
+};
+
+Look lookOfSign(const FetchSign& sign)
+{
+    return sign.isSkip() ? Look::Wrong : Look::Loss;
+}
+
 QColor inkOfSign(const FetchSign& sign)
 {
-    return Tints::current().foreground(sign.isSkip() ? Look::Wrong : Look::Loss);
+    return Tints::current().foreground(lookOfSign(sign));
 }
 
 void paintSkipArrow(QPainter& painter, const FetchSign& sign, const QColor& ink)
@@ -282,6 +344,7 @@ std::vector<FetchSign> placeFetchSigns(std::span<const FetchFault> faults, const
 {
     const TimelineScene timeline = scene.canvas.scene();
     std::vector<FetchSign> signs;
+    SignCrowd crowd;
     std::size_t labelled = 0;
     const FetchFault* labelledFault = nullptr;
     std::set<std::tuple<int, int, int>> taken;
@@ -296,6 +359,7 @@ std::vector<FetchSign> placeFetchSigns(std::span<const FetchFault> faults, const
                 continue;
             }
             sign->finding = fault.findings.front();
+            crowd.add(*sign, fault);
             const bool isSelected = selected && selected->kind == effect.kind && selected->from == effect.from;
             if (isSelected) {
                 labelled = signs.size();
@@ -309,6 +373,9 @@ std::vector<FetchSign> placeFetchSigns(std::span<const FetchFault> faults, const
         }
     }
 
+    if (crowd.isTooMany()) {
+        return {crowd.sign(timeline.scale.right())};
+    }
     if (labelledFault != nullptr) {
         signs[labelled].labels =
             labelsOfSign(widenedOverNeighbours(signs[labelled], signs), signs, *labelledFault, scene);
@@ -320,7 +387,10 @@ void paintFetchSigns(QPainter& painter, std::span<const FetchSign> signs)
 {
     for (const FetchSign& sign : signs) {
         const QColor ink = inkOfSign(sign);
-        if (sign.isSkip()) {
+        if (sign.isCrowd) {
+            const QRectF range = sign.box.adjusted(0.5, 1.5, -0.5, -0.5);
+            drawRounded(&painter, range, ink, Tints::current().background(lookOfSign(sign)), 3);
+        } else if (sign.isSkip()) {
             painter.fillRect(sign.starts, ink);
             paintSkipArrow(painter, sign, ink);
         } else {
@@ -337,7 +407,9 @@ void paintFetchSigns(QPainter& painter, std::span<const FetchSign> signs)
             if (label.box.isEmpty()) {
                 continue;
             }
-            painter.fillRect(label.box.adjusted(-2, scaled(3), 0, -scaled(3)), tints.color(Tint::Base));
+            if (!sign.isCrowd) {
+                painter.fillRect(label.box.adjusted(-2, scaled(3), 0, -scaled(3)), tints.color(Tint::Base));
+            }
             drawElided(&painter, label.box, label.words, font, inkOfSign(sign));
             drawElided(&painter, label.box.adjusted(QFontMetricsF(font).horizontalAdvance(label.words + u' '), 0, 0, 0),
                        label.remark, smallFont(), tints.color(Tint::Text2));

@@ -33,7 +33,8 @@ struct FetchSign {
     std::size_t finding = 0;
     QRectF starts = {};             // the offsets of the fetches
     QRectF box = {};                // with the arrow
-    std::vector<Label> labels = {}; // only of the selected problem
+    std::vector<Label> labels = {}; // only of the selected problem, or of a crowd
+    bool isCrowd = false;           // it stands for all signs in view, and has the effect of the first
 
     bool isSkip() const { return effect.kind == core::FetchEffect::Kind::Skips; }
 };
@@ -47,7 +48,7 @@ struct FetchSignScene {
     bool startupFails = false;
 };
 
-/// The signs in view. Of several on the same pixels, only one is returned.
+/// The signs in view. Of several on the same pixels only one is returned, and too many become one range with a count.
 std::vector<FetchSign> placeFetchSigns(std::span<const FetchFault> faults, const FetchSignScene& scene);
 void paintFetchSigns(QPainter& painter, std::span<const FetchSign> signs);
 

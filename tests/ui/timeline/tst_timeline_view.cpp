@@ -131,6 +131,7 @@ private Q_SLOTS:
     void aDraggedRangeSnapsToBatches();
     void aStoppedScanLeavesItsRestMarked();
     void aStopStaysUnderItsSegment();
+    void manyStopsAreOneRangeUntilZoomedIn();
     void noPinCoversTheLabelOfAnIndex();
     void followsTheSelection();
     void wheelZoomsAtThePointer();
@@ -278,6 +279,26 @@ void TestTimelineView::aStopStaysUnderItsSegment()
     const auto stop = std::ranges::find_if(signs, [](const ui::FetchSign& each) { return !each.labels.empty(); });
     QVERIFY(stop != signs.end());
     QVERIFY((stop->box | stop->labels.front().box).right() <= shown.canvas().scale().pixelOf(2000));
+}
+
+void TestTimelineView::manyStopsAreOneRangeUntilZoomedIn()
+{
+    test::FileMap content = burst();
+    for (const std::int64_t base : {0, 2000}) {
+        test::ByteVector& log = content.at(PartitionBuilder().path(base, ".log"));
+        const std::size_t batchBytes = log.size() / 200;
+        for (std::size_t fault = 0; fault < 37; ++fault) {
+            log.at((4 * fault + 10) * batchBytes + batchBytes / 2) ^= std::byte{0x55};
+        }
+    }
+    Shown shown(content);
+    const auto* const lane = shown.view.findChild<ui::ConsumerLane*>();
+    QTRY_VERIFY(shown.view.isLoaded() && !lane->signs().empty());
+    QCOMPARE(lane->signs().size(), 1U);
+    QCOMPARE(lane->signs().front().labels.at(0).words, u"Consumers stop at 74 places"_s);
+
+    shown.canvas().showOffsets({100, 200});
+    QTRY_VERIFY(lane->signs().size() > 1);
 }
 
 void TestTimelineView::noPinCoversTheLabelOfAnIndex()
