@@ -197,18 +197,13 @@ std::vector<RowChip> ChipLayout::chipsOf(const core::ByteBlock& block, const cor
             texts[i].value = shortChipValue(block.fields[row.fields[i]].field, texts[i].value);
         }
     }
-    // The longest names lose their middle first. What would be left of a very short one says nothing.
-    constexpr int kLeastNameCharacters = 6;
-    double nameRoom = 0;
-    for (const ChipText& text : texts) {
-        nameRoom = std::max(nameRoom, nameWidth(text));
-    }
-    const std::vector<ChipText> whole = texts;
-    while (nameRoom > 0 && leastWidth(0) > width + gap) {
-        nameRoom = nameRoom > kLeastNameCharacters * character_ ? nameRoom - 2 * character_ : 0;
-        for (std::size_t i = 0; i < texts.size(); ++i) {
-            texts[i].name = nameRoom > 0 ? names_.elidedText(whole[i].name, Qt::ElideMiddle, nameRoom) : QString();
+    // A name is whole, or left out. The longest go first, so that most of them stay.
+    while (!texts.empty() && leastWidth(0) > width + gap) {
+        ChipText& longest = *std::ranges::max_element(texts, {}, nameWidth);
+        if (longest.name.isEmpty()) {
+            break;
         }
+        longest.name.clear();
     }
 
     std::vector<RowChip> chips;

@@ -36,8 +36,8 @@ namespace {
 
 constexpr int kWidth = 420;
 constexpr int kHeight = 262;
-constexpr int kNameWidth = 200;
-constexpr int kNamePercent = 42; // of the width, at most
+constexpr int kNameWidth = 200;  // for the longest of Kafka's names
+constexpr int kNamePercent = 62; // of the width, at most
 constexpr int kIndentation = 14;
 
 /// Not its name, which changes with the language.

@@ -159,19 +159,25 @@ void SectorLane::paintEvent(QPaintEvent* /*event*/)
     drawElided(&painter, nameArea, name, smallFont(), tints.color(Tint::Text2));
     paintPositions(painter);
 
-    for (std::size_t cell = 0; cell < strip_.cells.size(); ++cell) {
-        paintSectorCell(painter, rectOfCell(cell), strip_.cells[cell], tints);
-    }
-
-    // A run has its name once. A name is whole, or left out.
+    // A run has its name once. A name is whole, or left out, and the cells below it are joined.
     for (std::size_t cell = 0; cell < strip_.cells.size(); cell = endOfRun(cell)) {
         const bool isWrong = isProvenWrong(strip_.cells[cell]);
         const QFont font = isWrong ? bold(smallFont()) : smallFont();
         const QString words = nameOf(strip_.cells[cell]);
-        const int wanted = QFontMetrics(font).horizontalAdvance(words) + 2;
+        const int wanted = QFontMetrics(font).horizontalAdvance(words) + scaled(6);
+        const std::size_t end = endOfRun(cell);
+        const bool isNamed = (rectOfCell(cell) | rectOfCell(end - 1)).width() >= wanted;
         QRect area = rectOfCell(cell);
-        area.setWidth(std::max(area.width(), wanted));
-        if (area.right() <= rectOfCell(endOfRun(cell) - 1).right()) {
+        std::size_t next = cell + 1;
+        while (isNamed && area.width() < wanted) {
+            area |= rectOfCell(next++);
+        }
+
+        paintSectorCell(painter, area, strip_.cells[cell], tints);
+        for (; next < end; ++next) {
+            paintSectorCell(painter, rectOfCell(next), strip_.cells[cell], tints);
+        }
+        if (isNamed) {
             drawElided(&painter, area, words, font, tints.color(isWrong ? Tint::Base : Tint::Text), Qt::AlignHCenter);
         }
     }

@@ -39,6 +39,7 @@ constexpr double kUsualShareOfTopics = 0.356;
 constexpr double kLargestShareOfTopics = 0.5;
 constexpr double kShareOfAllColumns = 0.7;
 constexpr int kLeastAnswerWidth = 720;
+constexpr double kShareOfAnswerOnSmallPage = 0.53;
 
 /// The newest metadata; null unless it speaks for all brokers.
 std::shared_ptr<const core::ClusterState> leadersOf(const core::Case& subject)
@@ -536,9 +537,10 @@ void PartitionsView::fit()
     const auto shareOfPage = [this](double share) { return qRound(width() * share); };
     const TopicTree& tree = topics_->tree();
     const int usual = shareOfPage(kUsualShareOfTopics);
+    const int answer = std::min(scaled(kLeastAnswerWidth), shareOfPage(kShareOfAnswerOnSmallPage));
     const int most = tree.hasAllColumns()
                          ? shareOfPage(kShareOfAllColumns)
-                         : std::min(shareOfPage(kLargestShareOfTopics), width() - scaled(kLeastAnswerWidth));
+                         : std::min(shareOfPage(kLargestShareOfTopics), width() - answer);
     right_->setFixedWidth(std::max(usual, std::min(tree.naturalWidth(), most)));
 }
 

@@ -99,6 +99,7 @@ void TopicList::restyle()
     searchIcon_->setIcon(icon(QStringLiteral("find"), Tint::Text2));
     tree_->setAccessibleName(tr("Topics"));
     setQuiet(legend_, secondaryFont());
+    legend_->setWrapping(2);
     showCount();
 }
 

@@ -339,6 +339,23 @@ bool RecordTable::hasRoomForDates() const
     return width() >= scaled(kWidthForDates) && width() >= neededWidth;
 }
 
+/// One long name or key, as internal topics have them, must not push every value out of sight.
+void RecordTable::leaveRoomForValue(std::vector<int>& widths) const
+{
+    using Model = RecordListModel;
+    constexpr int kLeastCharacters = 10;
+    const auto limit = [&widths](Model::Column column, int most) {
+        widths[column] = std::min(widths[column], std::max(int{kLeastCharacters}, most));
+    };
+    int room = static_cast<int>(width() / QFontMetricsF(fixedFont()).horizontalAdvance(u'0'));
+    limit(Model::Partition, room / 5);
+    for (const Model::Column column :
+         {Model::Bracket, Model::Partition, Model::LogOffset, Model::Time, Model::Transaction}) {
+        room -= isColumnHidden(column) ? 0 : widths[column] + kCellPaddingCharacters;
+    }
+    limit(Model::Key, room / 2 - kCellPaddingCharacters);
+}
+
 void RecordTable::applyWidths()
 {
     std::vector<int> widths = characters_;
@@ -346,6 +363,7 @@ void RecordTable::applyWidths()
         widths[RecordListModel::Time] -= kDateCharacters;
     }
     widths[RecordListModel::Time] += markCharacters_;
+    leaveRoomForValue(widths);
     if (widths != appliedCharacters_) { // otherwise a column keeps the width that the user gave it
         appliedCharacters_ = widths;
         setWidths(widths);

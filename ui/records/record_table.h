@@ -61,6 +61,7 @@ private:
     void showFilledColumns();
     bool hasRoomForDates() const;
     void noteDays();
+    void leaveRoomForValue(std::vector<int>& widths) const;
     void applyWidths();
     void placeTitleWidgets();
 

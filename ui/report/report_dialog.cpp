@@ -29,6 +29,7 @@
 #include "ui/widgets/error_words.h"
 #include "ui/widgets/fonts.h"
 #include "ui/widgets/language.h"
+#include "ui/widgets/tab_order.h"
 #include "ui/widgets/time_zones.h"
 #include "ui/widgets/widgets.h"
 #include "ui/widgets/words.h"
@@ -127,6 +128,7 @@ ReportDialog::ReportDialog(Document& document, const QString& language, std::vec
         length_->removeItem(static_cast<int>(core::ReportLength::Full));
     }
     const CaseWork& work = KeptWork::of(document).get();
+    chosenZone_ = shownZone();
     zone_->setZone(zoneName());
     ticket_->setText(work.ticket);
     comment_->setPlainText(work.note);
@@ -184,6 +186,7 @@ void ReportDialog::layOut(QPushButton* choose, QDialogButtonBox* buttons)
 {
     auto* const choices = new QWidget;
     QGridLayout* const upper = newFormGrid(choices);
+    upper->setContentsMargins(0, 0, scaled(4), 0); // clear of the scroll bar
     about_->addItem(tr("The whole log directory"));
     about_->addItem(isInReportedCase(document_)
                         ? tr("Only %1").arg(document_.title())
@@ -208,7 +211,9 @@ void ReportDialog::layOut(QPushButton* choose, QDialogButtonBox* buttons)
 
     QScrollArea* const scrolled = newScrollArea(this, choices);
     scrolled->setFocusPolicy(Qt::NoFocus);
-    scrolled->setMinimumWidth(choices->minimumSizeHint().width() + style()->pixelMetric(QStyle::PM_ScrollBarExtent));
+    const int barWidth = style()->pixelMetric(QStyle::PM_ScrollBarExtent);
+    const int forFileName = std::min(scaled(540), parentWidget() != nullptr ? parentWidget()->width() * 3 / 5 : 0);
+    scrolled->setMinimumWidth(std::max(choices->minimumSizeHint().width() + barWidth, forFileName));
 
     auto* const target = new QWidget(this);
     QGridLayout* const lower = newFormGrid(target);
@@ -224,6 +229,11 @@ void ReportDialog::layOut(QPushButton* choose, QDialogButtonBox* buttons)
     layRow(this, {{left, 12}, {right, 13}}, {20, 14, 20, 12}, scaled(24));
 }
 
+bool ReportDialog::focusNextPrevChild(bool forwards)
+{
+    return focusNeighbour(*this, forwards) || QDialog::focusNextPrevChild(forwards);
+}
+
 /// Each key is kept at once, so that neither Cancel nor a crash loses a note.
 void ReportDialog::keepInCase()
 {
@@ -234,6 +244,7 @@ void ReportDialog::keepInCase()
         kept->edit([note = comment_->toPlainText()](CaseWork& work) { work.note = note; });
     });
     connect(zone_, &ZoneBox::chosen, this, [this, kept](const QString& zone) {
+        chosenZone_ = zoneNamed(zone);
         kept->edit([zone](CaseWork& work) { work.zone = zone; });
         refresh();
     });
@@ -288,7 +299,7 @@ ReportRequest ReportDialog::request() const
             paths_->isChecked(),
             payloads_->currentIndex() == kContentsInFigures,
             about_->currentIndex() == 1,
-            shownZone()};
+            chosenZone_};
 }
 
 void ReportDialog::setRequest(const ReportRequest& request)
@@ -301,7 +312,9 @@ void ReportDialog::setRequest(const ReportRequest& request)
     length_->setCurrentIndex(static_cast<int>(request.length));
     paths_->setChecked(request.localPaths);
     ticket_->setText(request.ticket);
-    comment_->setPlainText(request.note);
+    if (request.note != comment_->toPlainText().trimmed()) { // even the same text would count as an edit
+        comment_->setPlainText(request.note);
+    }
     backupRoot_ = request.backupRoot;
     file_->setText(request.file);
     refresh();

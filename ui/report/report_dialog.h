@@ -36,6 +36,7 @@ public:
     void connectTo(const ViewContext& context);
 
 protected:
+    bool focusNextPrevChild(bool forwards) override;
     void showEvent(QShowEvent* event) override;
 
 private:
@@ -69,6 +70,7 @@ private:
     QPushButton* copy_;
     QPushButton* write_;
     ReportPreview* preview_;
+    core::ShownZone chosenZone_;
     QString refusal_;
     QString targetFile_;
     Target target_ = Target::Free;

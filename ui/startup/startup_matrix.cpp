@@ -61,7 +61,8 @@ public:
         }
         const int side = scaled(14);
         QRect inside = box.toRect().adjusted(scaled(8), 0, -scaled(4), 0);
-        if (look != Look::Info) {
+        const int spare = inside.width() - QFontMetrics(bold(secondaryFont())).horizontalAdvance(words);
+        if (look != Look::Info && spare > side + scaled(6)) { // the words come first
             glyphIcon(look).paint(painter, QRect(inside.left(), inside.center().y() - side / 2 + 1, side, side));
             inside.adjust(side + scaled(6), 0, 0, 0);
         }

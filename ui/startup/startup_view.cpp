@@ -27,7 +27,7 @@ namespace {
 constexpr int kSideWidth = 425;
 constexpr int kSideLargest = 42; // per cent of the page
 constexpr int kLogHeight = 150;
-constexpr int kWidthForStartupColumns = 860;
+constexpr int kWidthForStartupColumns = 1000;
 
 } // namespace
 
@@ -239,7 +239,7 @@ void StartupView::arrange()
         page_->widget()->setFixedHeight(height());
     }
 
-    const bool narrow = width() < scaled(1150);
+    const bool narrow = width() < scaled(isStacked ? 760 : 1150);
     const bool wide = width() >= scaled(1400);
     table_->setWidths(wide ? std::vector{4, 15, 27, 0, 17} : std::vector{3, 12, narrow ? 15 : 24, 0, 12});
     table_->setColumnHidden(StartActionsModel::kNumber, narrow);

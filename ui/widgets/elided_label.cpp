@@ -8,7 +8,31 @@
 
 #include "ui/widgets/widgets.h"
 
+#include <optional>
+
 namespace ui {
+
+namespace {
+
+/// A name of a few words is whole, or left to the tool tip, and so is each of a row of names. Nothing for a sentence or
+/// a path, which still says something when it is cut.
+std::optional<QString> wholeNamesOf(QString text, const QFontMetrics& metrics, int width, Qt::TextElideMode mode)
+{
+    constexpr qsizetype kLongestName = 32;
+    static const QRegularExpression separator(QStringLiteral(" [·›] "));
+    if (mode == Qt::ElideMiddle || text.contains(u'\n')) {
+        return std::nullopt;
+    }
+    while (metrics.horizontalAdvance(text) > width) {
+        if (!text.contains(separator)) {
+            return text.size() <= kLongestName ? std::optional(QString()) : std::nullopt;
+        }
+        text = mode == Qt::ElideLeft ? text.section(separator, 1) : text.left(text.lastIndexOf(separator));
+    }
+    return text;
+}
+
+} // namespace
 
 QStringList wrapText(const QString& text, const QFont& font, int width, int lines, Qt::TextElideMode mode)
 {
@@ -127,7 +151,9 @@ void ElidedLabel::paintEvent(QPaintEvent*)
 {
     QPainter painter(this);
     painter.setPen(palette().color(isEnabled() ? QPalette::Active : QPalette::Disabled, QPalette::WindowText));
-    const QStringList lines = shownLines(width());
+    const std::optional<QString> names =
+        lines_ == 1 && isElided() ? wholeNamesOf(text_, fontMetrics(), width(), mode_) : std::nullopt;
+    const QStringList lines = names ? QStringList{*names} : shownLines(width());
     const int step = fontMetrics().lineSpacing();
     int y = lines_ == 1 ? (height() - step) / 2 : 0;
     for (const QString& line : lines) {

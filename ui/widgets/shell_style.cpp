@@ -523,12 +523,15 @@ void ShellStyle::drawComplexControl(ComplexControl control, const QStyleOptionCo
         drawScrollBar(painter, *slider, placeOf(SC_ScrollBarSlider));
     } else if (const auto* spin = optionIf<QStyleOptionSpinBox>(control == CC_SpinBox, option)) {
         drawSpinBox(painter, *spin, placeOf(SC_SpinBoxUp), placeOf(SC_SpinBoxDown));
-    } else if (const auto* box = optionIf<QStyleOptionComboBox>(control == CC_ComboBox, option);
-               box != nullptr && !box->editable) {
+    } else if (const auto* box = optionIf<QStyleOptionComboBox>(control == CC_ComboBox, option)) {
         QStyleOption panel = *option;
         panel.state.setFlag(State_On, false);
         panel.state.setFlag(State_KeyboardFocusChange, true); // a box shows its focus always
-        drawButtonPanel(painter, panel, widget);
+        if (box->editable) {
+            drawField(painter, panel);
+        } else {
+            drawButtonPanel(painter, panel, widget);
+        }
         drawChevron(painter, QRectF(placeOf(SC_ComboBoxArrow)).center(), Qt::DownArrow,
                     Tints::current().color(option->state.testFlag(State_Enabled) ? Tint::Text : Tint::Disabled),
                     scaled(36) / 10.0);

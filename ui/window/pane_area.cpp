@@ -41,7 +41,7 @@ constexpr int kFieldsWidthPercent = 40;
 constexpr int kMostFieldsWidth = 540;
 
 constexpr int kHandleWidth = 28;
-constexpr int kWideDrawerPercent = 86;
+constexpr int kWideDrawerPercent = 92; // the offsets of the list stay in sight
 constexpr QSize kLeastPanelSize(120, 60);
 
 int percentOf(int whole, int percent)

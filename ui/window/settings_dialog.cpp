@@ -25,10 +25,10 @@ SettingsDialog::SettingsDialog(Preferences& preferences, QWidget* parent)
     , search_(new QLineEdit(this))
     , grid_(new QGridLayout)
 {
-    resize(scaled(620), scaled(520));
+    resize(scaled(620), scaled(470));
     search_->setClearButtonEnabled(true);
     grid_->setHorizontalSpacing(scaled(24));
-    grid_->setVerticalSpacing(4);
+    grid_->setVerticalSpacing(2);
     grid_->setColumnStretch(1, 1);
     addAppearance();
     addReading();
@@ -103,7 +103,7 @@ void SettingsDialog::addAppearance()
     fillers_.push_back([=, this] { text->setValue(preferences_.textPercent()); });
     connect(text, &QSpinBox::editingFinished, this, [=, this] { preferences_.setTextPercent(text->value()); });
 
-    auto* zone = addRow(QT_TR_NOOP("Time &zone"), QT_TR_NOOP("Used to display and enter times."), new QComboBox(this));
+    auto* zone = addRow(QT_TR_NOOP("Time &zone"), "", new QComboBox(this));
     zone->setObjectName(QStringLiteral("settings.zone"));
     zone->addItems({QString(), QString()});
     fillers_.push_back([=, this] {

@@ -16,7 +16,7 @@ void showShortcuts(const ActionRegistry& actions, QWidget* parent)
 {
     QDialog dialog(parent);
     dialog.setWindowTitle(ActionRegistry::tr("Keyboard shortcuts"));
-    dialog.resize(scaled(560), scaled(620));
+    dialog.resize(QSize(scaled(560), scaled(620)).boundedTo(parent->size() * 0.9));
     auto* search = new QLineEdit(&dialog);
     search->setPlaceholderText(ActionRegistry::tr("Search"));
     search->setAccessibleName(ActionRegistry::tr("Search"));

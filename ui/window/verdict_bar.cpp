@@ -20,7 +20,8 @@ namespace {
 
 constexpr int kBarMargin = 16;
 constexpr int kBarSpacing = 10;
-constexpr int kBarPadding = 4; // above and below the reserved lines
+constexpr int kLeastLineStep = 17; // many fonts have no leading of their own
+constexpr int kBarPadding = 5; // above and below the reserved lines
 constexpr int kEdge = 4;
 constexpr int kMostGapsShown = 20;
 constexpr int kReservedVerdictLines = 3; // so that a long verdict does not move the page
@@ -37,19 +38,27 @@ public:
 
     /// In characters. 0: all of the text.
     void setLeadSize(qsizetype size) { leadSize_ = size; }
+    int step() const { return std::max(fontMetrics().lineSpacing(), scaled(kLeastLineStep)); }
+    QStringList lines() const { return wrapText(text(), font(), width(), height() / step()); }
+
+    void wrap(int room, int mostLines)
+    {
+        const int textWidth = std::max(scaled(80), room);
+        setWrapping(mostLines);
+        resize(textWidth, text().isEmpty() ? 0 : heightAt(textWidth) / fontMetrics().lineSpacing() * step());
+    }
 
 protected:
     void paintEvent(QPaintEvent* /*event*/) override
     {
         QPainter painter(this);
         const qsizetype restBegins = leadSize_ > 0 ? leadSize_ : text().size();
-        const int step = fontMetrics().lineSpacing();
-        int baseline = fontMetrics().ascent();
+        int baseline = fontMetrics().ascent() + (step() - fontMetrics().lineSpacing()) / 2;
         qsizetype begin = 0;
         QFont plain = font();
         plain.setWeight(QFont::Normal);
 
-        for (const QString& line : wrapText(text(), font(), width(), height() / step)) {
+        for (const QString& line : lines()) {
             const QString lead = line.left(std::max<qsizetype>(0, restBegins - begin));
             painter.setFont(font());
             painter.setPen(palette().color(QPalette::WindowText));
@@ -59,7 +68,7 @@ protected:
             painter.drawText(fontMetrics().horizontalAdvance(lead), baseline, line.mid(lead.size()));
 
             begin = text().indexOf(line, begin) + line.size();
-            baseline += step;
+            baseline += step();
         }
     }
 
@@ -224,27 +233,30 @@ void VerdictBar::fit()
 /// The headline takes the lines that it needs, and leaves at least one for the rest.
 void VerdictBar::placeTexts(int mostLines)
 {
-    const int step = headline_->fontMetrics().lineSpacing();
+    const int step = headline_->step();
     const int reserved = kReservedVerdictLines * step + 2 * kBarPadding;
     const int left = kBarMargin + scaled(18) + kBarSpacing;
     const int right = width() - kBarMargin - buttons_->width() - kBarSpacing;
     const int labelWidth = label_->isHidden() ? 0 : label_->sizeHint().width() + kBarSpacing;
     const int unfoldWidth = unfold_->isHidden() ? 0 : unfold_->sizeHint().width() + kBarSpacing;
-    const auto wrap = [](ElidedLabel& text, int room, int lines) {
-        const int textWidth = std::max(scaled(80), room);
-        text.setWrapping(lines);
-        text.resize(textWidth, text.text().isEmpty() ? 0 : text.heightAt(textWidth));
-    };
-    wrap(*headline_, right - left - labelWidth, mostLines - (secondLine_->text().isEmpty() ? 0 : 1));
-    wrap(*secondLine_, right - left - unfoldWidth, std::max(1, mostLines - headline_->height() / step));
+    headline_->wrap(right - left - labelWidth, mostLines - (secondLine_->text().isEmpty() ? 0 : 1));
 
-    const int textHeight = headline_->height() + secondLine_->height();
-    const int gap = textHeight < kReservedVerdictLines * step ? scaled(4) : 0;
+    // After a headline that wraps, the rest goes on in the same line if it fits there.
+    const QStringList lines = headline_->lines();
+    const int tail = left + labelWidth + headline_->fontMetrics().horizontalAdvance(lines.value(lines.size() - 1));
+    const int second = secondLine_->text().isEmpty() ? 0 : secondLine_->sizeHint().width();
+    const bool runsOn = lines.size() > 1 && second > 0 && tail + kBarSpacing + second <= right - unfoldWidth;
+    const int secondLeft = runsOn ? tail + kBarSpacing : left;
+    const int secondTop = headline_->height() - (runsOn ? step : 0);
+    secondLine_->wrap(right - secondLeft - unfoldWidth, std::max(1, mostLines - secondTop / step));
+
+    const int textHeight = secondTop + secondLine_->height();
+    const int gap = !runsOn && textHeight < kReservedVerdictLines * step ? scaled(3) : 0;
     const int top = std::max(kBarPadding, (reserved - textHeight - gap) / 2);
     glyph_->setGeometry(kBarMargin, top + (step - scaled(18)) / 2, scaled(18), scaled(18));
     label_->setGeometry(left, top, labelWidth, step);
     headline_->move(left + labelWidth, top);
-    secondLine_->move(left, top + headline_->height() + gap);
+    secondLine_->move(secondLeft, top + secondTop + gap);
     unfold_->setGeometry(right - unfoldWidth + kBarSpacing, top + textHeight + gap - step, unfold_->sizeHint().width(),
                          step);
     buttons_->move(right + kBarSpacing, (reserved - buttons_->height()) / 2);
@@ -252,8 +264,9 @@ void VerdictBar::placeTexts(int mostLines)
 
 QSize VerdictBar::sizeHint() const
 {
-    const int reserved = kReservedVerdictLines * headline_->fontMetrics().lineSpacing();
-    return {0, std::max(reserved, headline_->height() + secondLine_->height()) + 2 * kBarPadding};
+    const int reserved = kReservedVerdictLines * headline_->step();
+    const int textHeight = secondLine_->y() + secondLine_->height() - headline_->y();
+    return {0, std::max(reserved, textHeight) + 2 * kBarPadding};
 }
 
 void VerdictBar::resizeEvent(QResizeEvent* event)
