@@ -166,7 +166,7 @@ TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
     canvas_->setObjectName(QStringLiteral("timeline.canvas"));
     name_->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     (new CrosshairOverlay(crosshair_, *canvas_))->stackUnder(range_);
-    layRow(header_, {name_, {summary_, 2}, {overview_, 3}, openTransactions_, sum_, signs_, legend_, zoom_}, {16, 2, 16, 0}, 8);
+    layRow(header_, {name_, {summary_, 2}, {overview_, 3}, sum_, signs_, legend_, openTransactions_, zoom_}, {16, 2, 16, 0}, 8);
     openTransactions_->setObjectName(QStringLiteral("timeline.openTransactions"));
     connect(openTransactions_, &LinkButton::clicked, this, [this] { context_.pages.show(QStringLiteral("transactions")); });
     zoom_->setObjectName(QStringLiteral("timeline.zoom"));
