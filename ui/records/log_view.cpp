@@ -615,10 +615,16 @@ void LogView::applyCorrection()
     }
     const bool isCorrected = !correctedSearch_.empty();
     ScopeRecords::of(context_.document).setShowsCorrected(isCorrected);
-    const QString notice = tr("The list shows these records as they will be after the repair. Fields and Bytes show "
-                              "the file as it is.");
-    correction_->replace(
-        {.text = isCorrected ? notice : QString(), .button = tr("Show as stored"), .press = [] {}, .warning = false});
+    correction_->clear();
+    if (isCorrected) {
+        correction_->tell([] {
+            return Banner::Message{.text = tr("The list shows these records as they will be after the repair. Fields "
+                                              "and Bytes show the file as it is."),
+                                   .button = tr("Show as stored"),
+                                   .press = [] {},
+                                   .warning = false};
+        });
+    }
 }
 
 /// Corrected records must not pass for stored ones, so they end with their banner, and when the page is left.
