@@ -4,6 +4,11 @@
 
 namespace core {
 
+TextArg DateAndMinute::minuteAfter(const DateAndMinute& named) const
+{
+    return minute.kind == TextArg::Kind::Time ? arg::minuteAfter(minute.number, named.minute.number) : minute;
+}
+
 std::optional<DateAndMinute> dateAndMinuteOf(std::optional<TimestampMs> time, Rounding rounding)
 {
     constexpr std::int64_t kMinuteMs = 60'000;

@@ -14,6 +14,8 @@ struct DateAndMinute {
     TextArg minute; // "12:13"
 
     bool isOnDayOf(const DateAndMinute& other) const { return english(date) == english(other.date); }
+    /// For a sentence that has only the date of `named`, which is the same in UTC.
+    TextArg minuteAfter(const DateAndMinute& named) const;
 };
 
 /// Returns nothing for a timestamp that is no plausible date. Kafka writes -1 for "no timestamp", and producers can set

@@ -19,6 +19,13 @@ TextArg arg::timePart(TimePart part, std::int64_t ms)
     return {.kind = TextArg::Kind::Time, .number = ms, .text = {static_cast<char>(part)}};
 }
 
+TextArg arg::minuteAfter(std::int64_t ms, std::int64_t namedMs)
+{
+    TextArg minute = timePart(TimePart::Minute, ms);
+    minute.text += std::to_string(namedMs);
+    return minute;
+}
+
 std::string timeText(const TextArg& time, const ShownZone& zone)
 {
     // A producer can set any timestamp. One that is no date of this age stays in UTC, which englishTime() then says.
@@ -33,15 +40,16 @@ std::string timeText(const TextArg& time, const ShownZone& zone)
     if (time.text.empty()) {
         return upTo("2026-12-28 12:13:05.000 ") + utcOffsetText(aheadMs);
     }
-    const std::string datedMinute = upTo("2026-12-28 12:13");
-    const std::string minute = datedMinute.substr(datedMinute.find(' ') + 1);
     switch (static_cast<TimePart>(time.text.front())) {
     case TimePart::Date:
         return upTo("2026-12-28");
-    case TimePart::Minute:
-        return minute;
-    case TimePart::DatedMinute:
-        return zone.isUtc() ? minute : datedMinute;
+    case TimePart::Minute: {
+        const std::string date = upTo("2026-12-28");
+        const std::string dated = upTo("2026-12-28 12:13");
+        const std::int64_t namedMs = time.text.size() > 1 ? std::stoll(time.text.substr(1)) : time.number;
+        const bool isOnNamedDay = timeText(arg::timePart(TimePart::Date, namedMs), zone) == date;
+        return isOnNamedDay ? dated.substr(date.size() + 1) : dated;
+    }
     case TimePart::Second:
         return upTo("2026-12-28 12:13:05") + ' ' + utcOffsetText(aheadMs);
     case TimePart::ZoneName:

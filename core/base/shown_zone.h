@@ -25,15 +25,17 @@ std::string utcOffsetText(std::int64_t aheadMs);
 
 /// What a sentence shows of a time, if it is less than all.
 enum class TimePart : char {
-    Date = 'd',        // "2026-12-28"
-    Minute = 'm',      // "12:13"
-    DatedMinute = 'M', // the same, of a day that was named in UTC. In another zone it can be another day, so it is told
-    Second = 's',      // "2026-12-28 12:13:05 UTC+08:00"
-    ZoneName = 'z'     // "Asia/Shanghai"
+    Date = 'd',    // "2026-12-28"
+    Minute = 'm',  // "12:13"
+    Second = 's',  // "2026-12-28 12:13:05 UTC+08:00"
+    ZoneName = 'z' // "Asia/Shanghai"
 };
 
 namespace arg {
 TextArg timePart(TimePart part, std::int64_t ms = 0);
+/// The minute of a time, in a sentence that has named the day of `namedMs`. If the zone makes it another day, that is
+/// shown too.
+TextArg minuteAfter(std::int64_t ms, std::int64_t namedMs);
 } // namespace arg
 
 /// Of arg::time() or arg::timePart().

@@ -205,6 +205,16 @@
     </message>
 </context>
 <context>
+    <name>ui::IndexesView</name>
+    <message numerus="yes">
+        <source>%Ln entry(s) in this file</source>
+        <translation>
+            <numerusform>%Ln entry in this file</numerusform>
+            <numerusform>%Ln entries in this file</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::LogView</name>
     <message numerus="yes">
         <source>%Ln batch(es)</source>
@@ -488,6 +498,13 @@
         <translation>
             <numerusform>%Ln record</numerusform>
             <numerusform>%Ln records</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln open transaction(s)</source>
+        <translation>
+            <numerusform>%Ln open transaction</numerusform>
+            <numerusform>%Ln open transactions</numerusform>
         </translation>
     </message>
 </context>

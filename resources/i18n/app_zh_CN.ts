@@ -15697,7 +15697,7 @@
     </message>
     <message>
         <source>Ticket number to show in the report</source>
-        <translation>报告中显示的工单</translation>
+        <translation>报告中显示的工单号</translation>
     </message>
     <message>
         <source>Note to show below the verdict</source>
@@ -33668,14 +33668,6 @@
         <translation>%1图中时间的时区为 %2。</translation>
     </message>
     <message>
-        <source>it has more than a million values</source>
-        <translation>其中的值超过一百万个</translation>
-    </message>
-    <message>
-        <source>it is damaged or incomplete at position %1</source>
-        <translation>它在物理位置 %1 处损坏或不完整</translation>
-    </message>
-    <message>
         <source>it is not a case that Seglens saved</source>
         <translation>它不是 Seglens 保存的案例</translation>
     </message>
@@ -33706,6 +33698,14 @@
     <message>
         <source>it has a text of more than %1 characters</source>
         <translation>其中一段文本超过 %1 个字符</translation>
+    </message>
+    <message>
+        <source>it is corrupt or incomplete at position %1</source>
+        <translation>它在物理位置 %1 处损坏或不完整</translation>
+    </message>
+    <message>
+        <source>it has more than %1 values</source>
+        <translation>其中的值超过 %1 个</translation>
     </message>
 </context>
 <context>
@@ -34076,10 +34076,6 @@
     <message>
         <source>Field &amp;Colours</source>
         <translation>字段着色(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Show &amp;Normal Findings</source>
-        <translation>显示正常的检查结果(&amp;N)</translation>
     </message>
     <message>
         <source>Bytes per &amp;Row</source>
@@ -34467,10 +34463,6 @@
         <translation>复制图片(&amp;U)</translation>
     </message>
     <message>
-        <source>&amp;Time Zone</source>
-        <translation>时区(&amp;T)</translation>
-    </message>
-    <message>
         <source>L&amp;anguage</source>
         <translation>语言(&amp;A)</translation>
     </message>
@@ -34561,6 +34553,14 @@
     <message>
         <source>&amp;Other…</source>
         <translation>其他(&amp;O)…</translation>
+    </message>
+    <message>
+        <source>Sho&amp;w Normal Findings</source>
+        <translation>显示正常的检查结果(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Time Zo&amp;ne</source>
+        <translation>时区(&amp;N)</translation>
     </message>
 </context>
 <context>
@@ -35118,16 +35118,16 @@ The saved case holds none of the files that it is about. This one is not at %2.<
         <translation>%1 在哪里？</translation>
     </message>
     <message>
-        <source>The saved case names files outside its folder. Open them?
-
-%1</source>
-        <translation>已保存的案例列出了其文件夹之外的文件。要打开它们吗？
-
-%1</translation>
-    </message>
-    <message>
         <source>&amp;Open</source>
         <translation>打开(&amp;O)</translation>
+    </message>
+    <message>
+        <source>These files of the saved case do not lie beside it. Open them?
+
+%1</source>
+        <translation>已保存案例的这些文件不在它的旁边。要打开它们吗？
+
+%1</translation>
     </message>
 </context>
 <context>
@@ -35326,6 +35326,18 @@ The saved case holds none of the files that it is about. This one is not at %2.<
         <source>%1 groups</source>
         <extracomment>consumer groups, at least two</extracomment>
         <translation>%1 个消费者组</translation>
+    </message>
+    <message>
+        <source>Consumers stop or jump at %1 places</source>
+        <translation>消费者会在 %1 处停止或跳过消息</translation>
+    </message>
+    <message>
+        <source>Fetches jump at %1 places</source>
+        <translation>拉取会在 %1 处跳过消息</translation>
+    </message>
+    <message>
+        <source>Consumers stop at %1 places</source>
+        <translation>消费者会在 %1 处停止</translation>
     </message>
 </context>
 <context>
@@ -37262,6 +37274,12 @@ The saved case holds none of the files that it is about. This one is not at %2.<
         <source>Index and log</source>
         <translation>索引与日志</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) in this file</source>
+        <translation>
+            <numerusform>此文件中的 %Ln 个索引项</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::ItemMenu</name>
@@ -38230,10 +38248,6 @@ The saved case holds none of the files that it is about. This one is not at %2.<
         <translation>添加到此案例</translation>
     </message>
     <message>
-        <source>Open Instead</source>
-        <translation>改为单独打开</translation>
-    </message>
-    <message>
         <source>Folder for the extracted files</source>
         <translation>解压到的文件夹</translation>
     </message>
@@ -39182,10 +39196,6 @@ Uses Qt %1.</source>
         <translation>直到 broker 写入这些文件为止。</translation>
     </message>
     <message>
-        <source>The backup takes %1 in %2.</source>
-        <translation>备份占用 %1，位于 %2。</translation>
-    </message>
-    <message>
         <source>Repair plan for %1 on %2</source>
         <translation>%2 上 %1 的修复方案</translation>
     </message>
@@ -39216,6 +39226,14 @@ Uses Qt %1.</source>
     <message>
         <source>“Plan repair”</source>
         <translation>“制定修复方案”</translation>
+    </message>
+    <message>
+        <source>The backup takes %1.</source>
+        <translation>备份占用 %1。</translation>
+    </message>
+    <message>
+        <source>Folder</source>
+        <translation>文件夹</translation>
     </message>
 </context>
 <context>
@@ -40634,10 +40652,6 @@ Uses Qt %1.</source>
     <message>
         <source>Shortcuts: Ctrl+plus and Ctrl+minus.</source>
         <translation>也可用 Ctrl+加号和 Ctrl+减号调整。</translation>
-    </message>
-    <message>
-        <source>Used to display and enter times.</source>
-        <translation>用于显示和输入时间。</translation>
     </message>
     <message>
         <source>Colour bytes by field type</source>
@@ -42094,6 +42108,12 @@ Uses Qt %1.</source>
         <source>as of %1 %2</source>
         <translation>截至 %1 %2</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln open transaction(s)</source>
+        <translation>
+            <numerusform>%Ln 个未结束的事务</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::TopicList</name>
@@ -42717,6 +42737,29 @@ Uses Qt %1.</source>
     </message>
 </context>
 <context>
+    <name>ui::WindowDrops</name>
+    <message>
+        <source>Add %1 to this case, or open it instead?</source>
+        <translation>把 %1 添加到此案例，还是改为单独打开它？</translation>
+    </message>
+    <message>
+        <source>Add these to this case, or open them instead?
+
+%1</source>
+        <translation>把以下内容添加到此案例，还是改为单独打开它们？
+
+%1</translation>
+    </message>
+    <message>
+        <source>&amp;Add to This Case</source>
+        <translation>添加到此案例(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;Open Instead</source>
+        <translation>改为单独打开(&amp;O)</translation>
+    </message>
+</context>
+<context>
     <name>ui::WindowLayout</name>
     <message>
         <source>Files</source>
@@ -42854,6 +42897,10 @@ Uses Qt %1.</source>
     <message>
         <source>Report…</source>
         <translation>报告…</translation>
+    </message>
+    <message>
+        <source>Close Tab</source>
+        <translation>关闭标签页</translation>
     </message>
 </context>
 </TS>

@@ -662,8 +662,8 @@ void TimelineView::refreshSigns()
     // The folded timeline has no lane for them.
     const auto open = std::ranges::count(canvas_->data().transactions, core::TransactionSpan::State::Open,
                                          &core::TransactionSpan::state);
-    offerButton(openTransactions_,
-                open > 0 && isInWorkspace() ? tr("%Ln open transaction(s)", nullptr, static_cast<int>(open)) : QString());
+    const bool isOffered = open > 0 && isInWorkspace() && !isOnSizePage_; // there the timeline is about retention
+    offerButton(openTransactions_, isOffered ? tr("%Ln open transaction(s)", nullptr, static_cast<int>(open)) : QString());
 
     std::set<Look> looks;
     for (const TimelineMark& mark : canvas_->data().marks) {

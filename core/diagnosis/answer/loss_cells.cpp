@@ -109,9 +109,11 @@ Text lossCell(const LossRow& row, LossColumn column)
 
 Text timeSpanCell(const std::optional<DateAndMinute>& from, const std::optional<DateAndMinute>& to)
 {
+    if (from && to && to->isOnDayOf(*from)) {
+        return sentence("%1 %2 – %3", {from->date, from->minute, to->minuteAfter(*from)});
+    }
     if (from && to) {
-        return sentence(from->isOnDayOf(*to) ? "%1 %2 – %4" : "%1 %2 – %3 %4",
-                        {from->date, from->minute, to->date, to->minute});
+        return sentence("%1 %2 – %3 %4", {from->date, from->minute, to->date, to->minute});
     }
     if (from) {
         return sentence(TR("after %1 %2"), {from->date, from->minute});

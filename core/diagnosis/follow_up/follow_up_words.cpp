@@ -5,6 +5,7 @@
 #include <map>
 
 #include "core/base/paragraph.h"
+#include "core/base/shown_zone.h"
 #include "core/diagnosis/offsets/affected_names.h"
 #include "core/diagnosis/replicas/replica_phrases.h"
 
@@ -228,7 +229,8 @@ Text followUpEvent(const FollowUp& followUp)
     if (followUp.source == FollowUp::Source::EarlierArchive && !followUp.time) {
         return sentence(TR("An earlier check shows records that are gone."));
     }
-    const TextArg day = followUp.time ? arg::name(dayOfFollowUp(followUp)) : arg::text(sentence(TR("an unknown date")));
+    const TextArg day = followUp.time ? arg::timePart(TimePart::Date, followUp.time->value)
+                                      : arg::text(sentence(TR("an unknown date")));
     return sentence(eventPatternOf(followUp.source), {day});
 }
 

@@ -112,8 +112,10 @@ Text timeSpanPhrase(const DamagedRecords& range)
 
     if (from && to) {
         // The two ends can lie on either side of a change to daylight saving time, so the zone is named.
-        return sentence(from->isOnDayOf(*to) ? TR("%1 between %2 and %4 %5") : TR("between %1 %2 and %3 %4 %5"),
-                        {from->date, from->minute, to->date, to->minute, arg::timePart(TimePart::ZoneName)});
+        const bool onSameDay = to->isOnDayOf(*from);
+        return sentence(onSameDay ? TR("%1 between %2 and %4 %5") : TR("between %1 %2 and %3 %4 %5"),
+                        {from->date, from->minute, to->date, onSameDay ? to->minuteAfter(*from) : to->minute,
+                         arg::timePart(TimePart::ZoneName)});
     }
     if (from) {
         return sentence(TR("after %1 %2 %3"), {from->date, from->minute, arg::timePart(TimePart::ZoneName)});
@@ -139,12 +141,11 @@ Text furtherTimeSpanPhrase(const DamagedRecords& range, const DamagedRecords& pr
     if (!onlyDateOf(range) || onlyDateOf(range) != onlyDateOf(previous)) {
         return timeSpanPhrase(range);
     }
-    const auto minuteOf = [](std::optional<TimestampMs> time, Rounding rounding) {
-        return arg::timePart(TimePart::DatedMinute, dateAndMinuteOf(time, rounding)->minute.number);
-    };
+    const DateAndMinute before = *dateAndMinuteOf(previous.writtenBefore, Rounding::Up);
+    const DateAndMinute from = *dateAndMinuteOf(range.writtenAfter, Rounding::Down);
+    const DateAndMinute to = *dateAndMinuteOf(range.writtenBefore, Rounding::Up);
     return sentence(TR("between %1 and %2 %3"),
-                    {minuteOf(range.writtenAfter, Rounding::Down), minuteOf(range.writtenBefore, Rounding::Up),
-                     arg::timePart(TimePart::ZoneName)});
+                    {from.minuteAfter(before), to.minuteAfter(from), arg::timePart(TimePart::ZoneName)});
 }
 
 } // namespace core

@@ -246,7 +246,7 @@ private Q_SLOTS:
 
         // A plan with a copy would repair nothing else, so it is used only while records are missing.
         faults.shown.reset();
-        std::ofstream(faults.logDir + "/orders-0/00000000000000000000.timeindex", std::ios::app) << std::string(5, 'x');
+        std::ofstream(faults.logDir + "/orders-0/00000000000000003116.timeindex", std::ios::app) << std::string(5, 'x');
         faults.shown = std::make_unique<test::ShownWindow>(faults.logDir, faults.backups);
         faults.open();
         QVERIFY(faults.plan().way().replicas.empty() && faults.plan().executeButton()->isEnabled());

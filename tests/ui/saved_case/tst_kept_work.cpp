@@ -302,6 +302,11 @@ private Q_SLOTS:
         // India is five and a half hours ahead.
         QVERIFY(inUtc.contains(u"on 2026-12-28 between 12:13 and 13:35 UTC"));
         QVERIFY(inIndia.contains(u"on 2026-12-28 between 17:43 and 19:05 Asia/Kolkata") && inIndia.startsWith(u'#'));
+        QVERIFY(inIndia.contains(u"and between 20:55 and 21:01 Asia/Kolkata"));
+
+        // There, midnight lies within the first span.
+        ui::KeptWork::of(user.document()).edit([](ui::CaseWork& work) { work.zone = u"Australia/Sydney"_s; });
+        QVERIFY(written(u"sydney.md"_s).contains(u"on 2026-12-28 between 23:13 and 2026-12-29 00:35 Australia/Sydney"));
         QVERIFY(written(u"x.pdf"_s).startsWith(u"%PDF"));
     }
 };

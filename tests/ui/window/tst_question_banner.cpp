@@ -50,6 +50,7 @@ private Q_SLOTS:
             bench_.settle();
             click(u"verdict.crashed"_s);
             QVERIFY(hasProblem() && !ui::Checks::of(bench_.document()).assessment()->incidents.front().asksForSource());
+            bench_.document().setStatedSource(core::StartOptions::Source::Auto); // or the case would remember it
         }
     }
 
