@@ -32,12 +32,12 @@ QStringList draggedPaths(const QDropEvent& drag)
 /// One name a line.
 QString listOfDropped(const QStringList& paths)
 {
-    constexpr qsizetype kMostNames = 6;
+    constexpr qsizetype kMostDroppedNames = 6;
     QStringList lines;
-    for (const QString& path : paths.mid(0, kMostNames)) {
+    for (const QString& path : paths.mid(0, kMostDroppedNames)) {
         lines.push_back(shownName(QFileInfo(path).fileName()));
     }
-    if (paths.size() > kMostNames) {
+    if (paths.size() > kMostDroppedNames) {
         lines.push_back(QStringLiteral("…"));
     }
     return lines.join(u'\n');
