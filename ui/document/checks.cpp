@@ -37,8 +37,10 @@ Checks::Checks(Document& document)
         emit findingsChanged();
     });
     connect(replicaCheck_, &ReplicaCheck::readingEnded, this, [this] {
-        document_.setStage(Document::Stage::Ready);
-        publish();
+        document_.setStage(Document::Stage::Ready); // which renews the verdict
+        if (isAssessed()) {
+            emit assessed();
+        }
     });
     connect(replicaCheck_, &ReplicaCheck::advised, this, &Checks::publish);
 }

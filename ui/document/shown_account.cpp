@@ -136,11 +136,30 @@ void ShownAccount::takeChecked()
         set(nullptr);
     } else if (checked != checked_) { // setting it again would drop what grow() has added
         checked_ = checked;
+        listChecked();
+    }
+}
+
+void ShownAccount::listChecked()
+{
+    const auto list = [checked = checked_, dir = document_.partition()->dir](const core::RunContext&) {
         const core::ReplicaAccount& own = checked->accounts.front();
-        const core::AffectedPartition listed =
-            checked->verdict.affected().ofReplica(document_.partition()->dir, own.logDir);
-        set(std::make_shared<const core::Account>(core::accountAsListed(own.account, listed, own.logDir)));
-        grow();
+        const core::AffectedPartition listed = checked->verdict.affected().ofReplica(dir, own.logDir);
+        return core::accountAsListed(own.account, listed, own.logDir);
+    };
+    const auto show = [this, checked = checked_](const core::Result<core::Account>& listed) {
+        if (checked == checked_) {
+            set(listed ? std::make_shared<const core::Account>(listed.value()) : account_);
+            grow();
+        }
+    };
+
+    // Usually the account changes in the same frame as the verdict. With thousands of ranges, that frame would be late.
+    constexpr std::size_t kMostRangesAtOnce = 1000;
+    if (checked_->accounts.front().account.ranges.size() > kMostRangesAtOnce) {
+        Jobs::of(document_).run<core::Account>(this, QStringLiteral("account"), QString(), list, show);
+    } else {
+        show(list({}));
     }
 }
 

@@ -61,6 +61,7 @@ private:
     explicit ShownAccount(Document& document);
     void glance();
     void takeChecked();
+    void listChecked();
     void grow();
     void set(std::shared_ptr<const core::Account> account);
 

@@ -1,5 +1,6 @@
 #include "ui/document/stored_settings.h"
 
+#include <QFileInfo>
 #include <QSettings>
 #include <QThreadPool>
 
@@ -26,6 +27,13 @@ public:
         const std::scoped_lock lock(mutex_);
         refresh();
         return values_;
+    }
+
+    QString folder()
+    {
+        const std::scoped_lock lock(mutex_);
+        refresh();
+        return folder_;
     }
 
     void change(const QVariantMap& values, const QStringList& removed)
@@ -58,6 +66,7 @@ private:
             return;
         }
         const QSettings settings;
+        folder_ = QFileInfo(settings.fileName()).path();
         values_.clear();
         for (const QString& key : settings.allKeys()) {
             values_.insert(key, settings.value(key));
@@ -89,6 +98,7 @@ private:
     }
 
     std::mutex mutex_;
+    QString folder_;
     QVariantMap values_;
     std::vector<Change> waiting_;
     bool writing_ = false;
@@ -99,6 +109,11 @@ private:
 QVariantMap storedSettings()
 {
     return SettingsStore::instance().read();
+}
+
+QString folderOfSettings()
+{
+    return SettingsStore::instance().folder();
 }
 
 void storeSettings(const QVariantMap& values, const QStringList& removed)

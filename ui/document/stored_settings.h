@@ -10,6 +10,8 @@ namespace ui {
 /// By their whole keys, such as "window/geometry", and with the changes that are not written yet.
 QVariantMap storedSettings();
 
+QString folderOfSettings();
+
 /// First removes the keys in `removed` and all keys below them. Returns before the file is written.
 void storeSettings(const QVariantMap& values, const QStringList& removed = {});
 

@@ -5,7 +5,6 @@
 #include <QFileInfo>
 #include <QLockFile>
 #include <QSaveFile>
-#include <QSettings>
 #include <QThreadPool>
 
 #include <future>
@@ -47,7 +46,7 @@ struct WorkWriter {
 
 QString folderOfAllWork()
 {
-    return QFileInfo(QSettings().fileName()).dir().filePath(u"cases"_s);
+    return folderOfSettings() + u"/cases"_s;
 }
 
 /// Each case has a folder, so that forgetting it also removes what a killed write has left.

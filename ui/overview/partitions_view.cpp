@@ -507,8 +507,11 @@ bool PartitionsView::canPlan() const
 {
     const Document& document = context_.document;
     const SharedAssessment result = context_.checks.assessment();
-    const bool anyProblem = result != nullptr && (!core::repairSteps(*result, core::isProblem).empty() ||
-                                                  !core::partitionsNeedingReplica(*result).empty());
+    if (std::exchange(repairsOf_, result).lock() != result) { // each move of the focus asks, and it takes all findings
+        hasRepairs_ = result != nullptr && (!core::repairSteps(*result, core::isProblem).empty() ||
+                                            !core::partitionsNeedingReplica(*result).empty());
+    }
+    const bool anyProblem = result != nullptr && hasRepairs_;
     return document.isOnDisk() && (!dirsToPlan().empty() || (document.scope() == Scope{} && anyProblem));
 }
 

@@ -67,6 +67,15 @@ constexpr int kMostReadingLines = 2;
 constexpr int kWidthForOneRow = 1060; // of the filter and all buttons
 constexpr int kWidthForFullNames = 780; // of the switches
 
+/// The reading of a single term has one phrase, which has nothing but the typed words. That of a time or of several
+/// terms has further phrases, and tells the user something.
+bool onlyQuotesTheFilter(const core::Text& reading)
+{
+    const std::vector<core::TextArg> phrases = reading.args.list();
+    const auto isPhrase = [](const core::TextArg& each) { return each.nested != nullptr; };
+    return phrases.size() == 1 && isPhrase(phrases[0]) && std::ranges::none_of(phrases[0].nested->args.list(), isPhrase);
+}
+
 QIcon switchIcon(bool on, const QSize& size, qreal dpr)
 {
     QPixmap picture(size * dpr);
@@ -784,7 +793,7 @@ void LogView::applyListing(bool keepSelection)
     if (isNewSearch || sortsForFilter_) {
         sortByTimeIfAsked(!askedTime.isEmpty());
     }
-    reading_ = parsed.reading;
+    reading_ = onlyQuotesTheFilter(parsed.reading) ? core::Text() : parsed.reading;
     fault_ = parsed.fault.value_or(core::Text());
     meant_ = parsed.meant;
     // A valid filter gets no colour: green would promise matches.

@@ -48,13 +48,13 @@ CaseOpening::CaseOpening(const QString& file, QWidget* window)
     read([file](const core::RunContext&) { return readSavedCase(file); });
 }
 
-void CaseOpening::read(const Job<SavedCase>::Work& work)
+void CaseOpening::read(const Job<SavedWork>::Work& work)
 {
-    job_ = new Job<SavedCase>(tr("Opening the saved case"), work, this);
+    job_ = new Job<SavedWork>(tr("Opening the saved case"), work, this);
     job_->allowGivingUp();
     JobList::watch(job_, *window_);
     connect(job_, &JobHandle::finished, this, [this] {
-        const core::Result<SavedCase> result = std::exchange(job_, nullptr)->outcome();
+        const core::Result<SavedWork> result = std::exchange(job_, nullptr)->outcome();
         if (result) {
             saved_ = result.value();
             goOn();

@@ -25,7 +25,7 @@ signals:
     void failed(const core::Error& error);
 
 private:
-    void read(const Job<SavedCase>::Work& work);
+    void read(const Job<SavedWork>::Work& work);
     void goOn();
     void askAboutMissing(const QString& path);
     void askAboutOutside();
@@ -33,8 +33,8 @@ private:
 
     QString file_;
     QWidget* window_;
-    Job<SavedCase>* job_ = nullptr;
-    SavedCase saved_;
+    Job<SavedWork>* job_ = nullptr;
+    SavedWork saved_;
 };
 
 } // namespace ui

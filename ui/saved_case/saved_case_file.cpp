@@ -138,7 +138,7 @@ core::Result<QByteArray> savedCaseOf(WorkFile saved, const QString& file, bool w
     return json;
 }
 
-core::Result<SavedCase> readSavedCase(const QString& file)
+core::Result<SavedWork> readSavedCase(const QString& file)
 {
     ASSIGN_OR_RETURN(WorkFile content, readWorkFile(file, kSavedCaseLimits));
     CaseWork& work = content.work;
@@ -153,10 +153,10 @@ core::Result<SavedCase> readSavedCase(const QString& file)
 
     QStringList outside = openedPathsOf(work);
     outside.removeIf([&folder](const QString& path) { return liesBelow(path, folder); });
-    return SavedCase{.content = content, .outside = outside, .missing = missingPathsOf(work)};
+    return SavedWork{.content = content, .outside = outside, .missing = missingPathsOf(work)};
 }
 
-SavedCase withFoundPath(SavedCase saved, const QString& missing, const QString& found)
+SavedWork withFoundPath(SavedWork saved, const QString& missing, const QString& found)
 {
     const QString oldFolder = QFileInfo(missing).path();
     const QDir newFolder = QFileInfo(found).dir();
@@ -175,7 +175,7 @@ SavedCase withFoundPath(SavedCase saved, const QString& missing, const QString& 
     return saved;
 }
 
-SavedCase withoutPath(SavedCase saved, const QString& path)
+SavedWork withoutPath(SavedWork saved, const QString& path)
 {
     CaseWork& work = saved.content.work;
     for (QStringList* const paths : {&work.paths, &saved.outside, &saved.missing}) {

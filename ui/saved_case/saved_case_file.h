@@ -17,7 +17,7 @@ bool isSavedCase(const QString& path);
 /// The content of `file`. It refuses what could not be opened again. It blocks.
 core::Result<QByteArray> savedCaseOf(WorkFile saved, const QString& file, bool withRecordContents);
 
-struct SavedCase {
+struct SavedWork {
     WorkFile content = {}; // with absolute paths
     /// The case's files and copies that do not lie in the saved case's folder, or below it. A forged case could name
     /// any file of the user, so these are opened only if the user agrees.
@@ -26,10 +26,10 @@ struct SavedCase {
 };
 
 /// It blocks.
-core::Result<SavedCase> readSavedCase(const QString& file);
+core::Result<SavedWork> readSavedCase(const QString& file);
 
 /// The user has found `missing` at `found`. What lay beside it is then expected beside that. It blocks.
-SavedCase withFoundPath(SavedCase saved, const QString& missing, const QString& found);
-SavedCase withoutPath(SavedCase saved, const QString& path);
+SavedWork withFoundPath(SavedWork saved, const QString& missing, const QString& found);
+SavedWork withoutPath(SavedWork saved, const QString& path);
 
 } // namespace ui

@@ -237,7 +237,8 @@ core::StartPermission permissionInBar(const Document& document)
 /// "This log will load, but …" repeats the problem that the first line names.
 bool onlyKeepsAProblem(const core::NextStartup& startup)
 {
-    return std::string_view(startup.headline.sentence.many).starts_with("%1, but ");
+    const bool loadsWithProblem = startup.rating != core::Rating::Healthy && startup.rating != core::Rating::Blocked;
+    return loadsWithProblem && startup.remaining > 0 && startup.lossSentence.empty();
 }
 
 /// Returns what the second line says of the next start, after the warning that it may set.

@@ -20,8 +20,8 @@ namespace {
 
 constexpr int kBarMargin = 16;
 constexpr int kBarSpacing = 10;
-constexpr int kLeastLineStep = 17; // many fonts have no leading of their own
-constexpr int kBarPadding = 5; // above and below the reserved lines
+constexpr int kLeastLineStep = 16; // many fonts have no leading of their own
+constexpr int kBarPadding = 4; // above and below the reserved lines
 constexpr int kEdge = 4;
 constexpr int kMostGapsShown = 20;
 constexpr int kReservedVerdictLines = 3; // so that a long verdict does not move the page

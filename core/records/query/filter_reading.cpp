@@ -30,12 +30,6 @@ const char* wordingOfTerm(FilterReading::Term term)
     return TR("the text “%1” (ignoring case)");
 }
 
-/// The phrase of a single term only quotes it. That of a time adds the day and the zone.
-bool repeatsTheFilter(const Text& phrase)
-{
-    return std::string_view(phrase.sentence.many).find("“%1”") != std::string_view::npos;
-}
-
 } // namespace
 
 TextArg asTyped(std::string_view typed)
@@ -110,7 +104,7 @@ Text FilterReading::asSentence() const
     if (isTooLong()) {
         return sentence(TR("Understood as a filter with many conditions."));
     }
-    return phrases_.empty() || repeatsTheFilter(phrases_.back()) ? Text() : sentence(TR("Understood as %1."), {phrases_.back()});
+    return phrases_.empty() ? Text() : sentence(TR("Understood as %1."), {phrases_.back()});
 }
 
 } // namespace core

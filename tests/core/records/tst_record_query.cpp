@@ -175,9 +175,8 @@ private Q_SLOTS:
         QCOMPARE(reading("city = Oslo && !state = corrupt").c_str(),
                  "Understood as the field “city = Oslo” in the value, key or headers and not the batch condition "
                  "“state = corrupt”.");
-        for (const char* const plain : {"cust-1[0-9]", R"(re:a\d)", "city: Oslo", "offset = 5"}) {
-            QCOMPARE(reading(plain).c_str(), "");
-        }
+        QCOMPARE(reading("cust-1[0-9]").c_str(), "Understood as the text “cust-1[0-9]” (ignoring case).");
+        QCOMPARE(reading(R"(re:a\d)").c_str(), R"(Understood as the regular expression “a\d”.)");
         QVERIFY(core::parseSearch("").reading.empty());
     }
 

@@ -137,7 +137,9 @@ class TestSwitching : public QObject {
             const auto at = std::mismatch(line.begin(), line.end(), wanted).first;
             if (at != line.end()) {
                 const QWidget* const child = window.childAt(static_cast<int>(at - line.begin()), y);
-                stale.insert(child != nullptr ? child : &window);
+                if (child == nullptr || !child->inherits("QLineEditIconButton")) { // Qt fades that one in
+                    stale.insert(child != nullptr ? child : &window);
+                }
             }
         }
         QStringList names;
