@@ -418,6 +418,13 @@
             <numerusform>The %Ln selected partitions</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln pin(s) are left out. To allow record contents in them, choose “Only in my figures”.</source>
+        <translation>
+            <numerusform>%Ln pin is left out. To allow record contents in it, choose “Only in my figures”.</numerusform>
+            <numerusform>%Ln pins are left out. To allow record contents in them, choose “Only in my figures”.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::Screenshot</name>

@@ -35094,14 +35094,6 @@
         <translation>无法打开 %1：%2。</translation>
     </message>
     <message>
-        <source>Where is %1?
-
-The saved case holds none of the files that it is about. This one is not at %2.</source>
-        <translation>%1 在哪里？
-
-已保存的案例不包含它所涉及的文件。在 %2 没有找到这一项。</translation>
-    </message>
-    <message>
         <source>Choose a F&amp;older…</source>
         <translation>选择文件夹(&amp;O)…</translation>
     </message>
@@ -35114,10 +35106,6 @@ The saved case holds none of the files that it is about. This one is not at %2.<
         <translation>不包含(&amp;L)</translation>
     </message>
     <message>
-        <source>Where is %1?</source>
-        <translation>%1 在哪里？</translation>
-    </message>
-    <message>
         <source>&amp;Open</source>
         <translation>打开(&amp;O)</translation>
     </message>
@@ -35128,6 +35116,18 @@ The saved case holds none of the files that it is about. This one is not at %2.<
         <translation>已保存案例的这些文件不在它的旁边。要打开它们吗？
 
 %1</translation>
+    </message>
+    <message>
+        <source>Where is “%1”?
+
+The saved case expects this folder or file at %2, but nothing is there.</source>
+        <translation>“%1”在哪里？
+
+已保存的案例预期这个文件夹或文件位于 %2，但那里什么也没有。</translation>
+    </message>
+    <message>
+        <source>Where is “%1”?</source>
+        <translation>“%1”在哪里？</translation>
     </message>
 </context>
 <context>
@@ -40372,6 +40372,16 @@ Uses Qt %1.</source>
         <source>The command line writes its times in UTC.</source>
         <translation>命令行写出的时间使用 UTC。</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln pin(s) are left out. To allow record contents in them, choose “Only in my figures”.</source>
+        <translation>
+            <numerusform>有 %Ln 个固定项未收入。要允许其中显示消息内容，请选择“仅在我的图中显示”。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The report does not count on the copies that you added to a plan.</source>
+        <translation>报告不会计入你添加到方案中的拷贝。</translation>
+    </message>
 </context>
 <context>
     <name>ui::ReportPreview</name>
@@ -42835,6 +42845,10 @@ Uses Qt %1.</source>
     <message>
         <source>Your work on %1 could not be deleted.</source>
         <translation>无法删除你在 %1 上的工作。</translation>
+    </message>
+    <message>
+        <source>This case has its earlier pins and notes, which Report shows.</source>
+        <translation>此案例保留了之前的固定项和备注，可在“报告”中查看。</translation>
     </message>
 </context>
 <context>

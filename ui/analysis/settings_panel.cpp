@@ -189,7 +189,7 @@ void SettingsPanel::apply(const std::string& name, const QString& text)
     if (name == kNowRow && (text.isEmpty() || time.kind == GoTarget::Kind::Time)) {
         document.setNow(text.isEmpty() ? std::nullopt : std::optional(core::TimestampMs{time.number}));
     } else if (name != kNowRow && core::overrideSetting(given, *document.partition(), name, text.toStdString())) {
-        document.setGivenSettings(std::move(given));
+        document.setGivenSettings(given);
     } else {
         showProblem(tr("“%1” is not a valid value for %2.").arg(text, rowOf(name).name->text()));
     }

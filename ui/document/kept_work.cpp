@@ -133,6 +133,7 @@ QStringList KeptWork::adopt(const RecalledWork& recalled)
         work_ = recalled.work.value_or(CaseWork());
         mergeSaved(recalled.clusterIds);
         notes_.hasChoices = !work_.choices.isEmpty();
+        notes_.hasOtherWork = !work_.pins.isEmpty() || !work_.ticket.isEmpty() || !work_.note.isEmpty();
     }
     for (const WorkEdit& change : std::exchange(earlyEdits_, {})) {
         edit(change);

@@ -89,7 +89,7 @@ QString locationOfPins(const QStringList& paths, const core::Directory& director
     if (dir.empty()) {
         return {};
     }
-    const QString shown = QDir::cleanPath(decodedName(directory.displayPath(dir)));
+    QString shown = QDir::cleanPath(decodedName(directory.displayPath(dir)));
     if (shown.startsWith(u'/')) {
         return shown;
     }

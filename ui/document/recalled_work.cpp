@@ -99,7 +99,7 @@ void findOldPins(const QStringList& paths, const Glance& glance, RecalledWork& r
 QString pathOfCase(const QString& first, const Glance& glance)
 {
     for (const core::LogDirSet::Member& member : core::logDirsIn(glance.opened.directory)) {
-        const QString logDir = decodedName(member.directory->diskPath().value_or(""));
+        QString logDir = decodedName(member.directory->diskPath().value_or(""));
         if (!logDir.isEmpty() && member.directory->hasRootFiles() && first.startsWith(logDir + u'/')) {
             return logDir;
         }

@@ -18,6 +18,7 @@ struct RecallNotes {
     QStringList addedPaths = {};   // that were added to the case, and are opened with it again
     QStringList missingPaths = {}; // added files and copies that are gone
     bool hasChoices = false;
+    bool hasOtherWork = false; // for the report
     bool isSavedOfOtherCluster = false;
     std::optional<core::Error> failure = {};
 };

@@ -11,6 +11,10 @@
 #include "core/base/text.h"
 #include "core/diagnosis/offsets/account.h"
 
+namespace core {
+struct Assessment;
+} // namespace core
+
 namespace ui {
 
 class Document;
@@ -67,7 +71,7 @@ private:
 
     Document& document_;
     std::shared_ptr<const core::Account> account_;
-    std::shared_ptr<const void> checked_; // the assessment that account_ is from
+    std::shared_ptr<const core::Assessment> checked_; // the assessment that account_ is from
     std::vector<AbsentRange> absent_;
     bool glancing_ = false;
 };

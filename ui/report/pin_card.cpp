@@ -63,7 +63,8 @@ QWidget* PinCard::makeWarning()
     auto* const warning = new QWidget(this);
     auto* const lock = new QLabel(warning);
     lock->setPixmap(icon(QStringLiteral("lock")).pixmap(scaled(16)));
-    auto* const what = new ElidedLabel(warning);
+    auto* const what = new QLabel(warning);
+    what->setWordWrap(true);
     what->setText(tr("It can show keys or values, which this report hides."));
     what->setFont(secondaryFont());
     setInk(what, Tints::current().foreground(Look::Slow));

@@ -94,6 +94,7 @@ void PinList::reload()
     count_->setText(leftOut == 0 ? counted : tr("%1, %2 left out").arg(counted).arg(leftOut));
     empty_->setVisible(cards_.empty());
     column_->activate();
+    area_->setMinimumHeight(cards_.empty() ? 0 : cards_.front()->sizeHint().height() + 2 * area_->frameWidth());
 }
 
 PinCard* PinList::makeCard(const Pin& pin)

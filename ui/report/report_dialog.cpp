@@ -1,5 +1,6 @@
 #include "ui/report/report_dialog.h"
 
+#include <QApplication>
 #include <QCheckBox>
 #include <QComboBox>
 #include <QDialogButtonBox>
@@ -24,6 +25,7 @@
 #include "ui/document/kept_work.h"
 #include "ui/document/names.h"
 #include "ui/report/pin_actions.h"
+#include "ui/report/pin_card.h"
 #include "ui/report/pin_list.h"
 #include "ui/report/report_preview.h"
 #include "ui/widgets/error_words.h"
@@ -211,6 +213,11 @@ void ReportDialog::layOut(QPushButton* choose, QDialogButtonBox* buttons)
 
     QScrollArea* const scrolled = newScrollArea(this, choices);
     scrolled->setFocusPolicy(Qt::NoFocus);
+    connect(qApp, &QApplication::focusChanged, scrolled, [scrolled](const QWidget*, QWidget* focus) {
+        if (scrolled->isVisible() && scrolled->widget()->isAncestorOf(focus)) { // also after Alt and a letter
+            scrolled->ensureWidgetVisible(focus, 0, scaled(8));
+        }
+    });
     const int barWidth = style()->pixelMetric(QStyle::PM_ScrollBarExtent);
     const int forFileName = std::min(scaled(540), parentWidget() != nullptr ? parentWidget()->width() * 3 / 5 : 0);
     scrolled->setMinimumWidth(std::max(choices->minimumSizeHint().width() + barWidth, forFileName));
@@ -379,6 +386,28 @@ void ReportDialog::lookAtTarget(const QString& file)
     Jobs::of(document_).run<Target>(this, {QStringLiteral("target"), JobSlot::Lasting}, {}, look, show);
 }
 
+/// What the user would otherwise learn only from the finished report. Empty if there is nothing.
+QString ReportDialog::warningAbout(const ReportRequest& wanted) const
+{
+    QStringList sentences;
+    if (target_ == Target::File) {
+        sentences << tr("This file already exists and will be replaced.");
+    }
+
+    const auto isLeftOut = [](const PinCard* card) { return !card->number(); };
+    if (const auto leftOut = static_cast<int>(std::ranges::count_if(pins_->cards(), isLeftOut)); leftOut > 0) {
+        sentences << tr("%Ln pin(s) are left out. To allow record contents in them, choose “Only in my figures”.", nullptr, leftOut);
+    } else if (wanted.payloads) {
+        sentences << tr("The report includes record data around each finding.");
+    }
+
+    const QMap<QString, QStringList>& copies = KeptWork::of(document_).get().copies;
+    if (!std::ranges::all_of(copies, &QStringList::isEmpty)) {
+        sentences << tr("The report does not count on the copies that you added to a plan.");
+    }
+    return paragraphOf(sentences);
+}
+
 void ReportDialog::refresh()
 {
     const ReportRequest wanted = request();
@@ -394,10 +423,8 @@ void ReportDialog::refresh()
         refusal_ = tr("This is a folder.");
     } else if (target_ == Target::InsideOpened) {
         refusal_ = tr("This file would be inside the directory being reported on. Choose another folder.");
-    } else if (target_ == Target::File) {
-        note = tr("This file already exists and will be replaced.");
-    } else if (wanted.payloads) {
-        note = tr("The report includes record data around each finding.");
+    } else {
+        note = warningAbout(wanted);
     }
     note_->setText(refusal_.isEmpty() ? note : refusal_);
     write_->setEnabled(refusal_.isEmpty() && !Pins::of(document_).isDrawing());

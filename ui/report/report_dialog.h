@@ -49,6 +49,7 @@ private:
     void changeSuffix();
     void takeFormFromName();
     void keepInCase();
+    QString warningAbout(const ReportRequest& wanted) const;
     void refresh();
     QLabel* makePageNumber();
 

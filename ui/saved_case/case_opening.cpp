@@ -80,10 +80,10 @@ void CaseOpening::goOn()
 void CaseOpening::askAboutMissing(const QString& path)
 {
     const QString name = pathInQuestion(QFileInfo(path).fileName());
-    QMessageBox* const box = newCaseQuestion(
-        tr("Where is %1?\n\nThe saved case holds none of the files that it is about. This one is not at %2.")
-            .arg(name, pathInQuestion(path)),
-        window_, this);
+    QMessageBox* const box =
+        newCaseQuestion(tr("Where is “%1”?\n\nThe saved case expects this folder or file at %2, but nothing is there.")
+                            .arg(name, pathInQuestion(path)),
+                        window_, this);
 
     // A file dialog selects either a folder or a file.
     QPushButton* const folder = box->addButton(tr("Choose a F&older…"), QMessageBox::AcceptRole);
@@ -108,7 +108,7 @@ void CaseOpening::askAboutMissing(const QString& path)
 void CaseOpening::browseFor(const QString& path, bool isFolder)
 {
     QFileDialog* const dialog =
-        newFileDialog(window_, tr("Where is %1?").arg(pathInQuestion(QFileInfo(path).fileName())),
+        newFileDialog(window_, tr("Where is “%1”?").arg(pathInQuestion(QFileInfo(path).fileName())),
                       isFolder ? QFileDialog::Directory : QFileDialog::ExistingFile, QFileInfo(file_).path());
     connect(dialog, &QDialog::rejected, this, &CaseOpening::goOn, Qt::QueuedConnection);
     connect(dialog, &QFileDialog::fileSelected, this, [this, path](const QString& found) {

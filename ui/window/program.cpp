@@ -1,5 +1,7 @@
 #include "ui/window/program.h"
 
+#include <QCoreApplication>
+#include <QEvent>
 #include <QThreadPool>
 
 #include "ui/document/work_store.h"
@@ -22,6 +24,7 @@ Program::Program()
 Program::~Program()
 {
     shutDown();
+    setShownZone({});
     waitForJobs(); // one that outlived main() would use static objects as they end
 }
 
@@ -40,8 +43,10 @@ bool Program::shutDown()
 void Program::applyPreferences()
 {
     const QString usualZone = preferences_.zone() == ZoneChoice::Local ? localZoneName() : QStringLiteral("UTC");
-    if (const QString zone = preferences_.caseZone().isEmpty() ? usualZone : preferences_.caseZone(); zone != zoneName()) {
+    if (const QString zone = preferences_.caseZone().isEmpty() ? usualZone : preferences_.caseZone(); zone != std::exchange(zone_, zone)) {
         setShownZone(zoneNamed(zone));
+        QEvent reword(QEvent::LanguageChange); // on which every widget makes its texts again
+        QCoreApplication::sendEvent(QCoreApplication::instance(), &reword);
     }
     setLanguage(language_.isEmpty() ? preferences_.language() : language_);
     const QHash<QString, Theme> forced{{QStringLiteral("dark"), Theme::Dark}, {QStringLiteral("light"), Theme::Light}};

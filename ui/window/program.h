@@ -37,6 +37,7 @@ private:
     Preferences preferences_;
     Recent recent_;
     QList<QPointer<MainWindow>> windows_;
+    QString zone_ = QStringLiteral("UTC"); // as it was asked for, which may be another name of the shown one
     QString theme_;
     QString language_;
 };

@@ -106,7 +106,7 @@ void WindowWork::askForZone()
     dialog->open();
 }
 
-/// Pins and notes come back silently. What changes the answer is named, or it would puzzle the user days later.
+/// What changes the answer is named, or it would puzzle the user days later.
 void WindowWork::tellOfRecall()
 {
     const RecallNotes& notes = KeptWork::of(*document_).notes();
@@ -144,6 +144,12 @@ void WindowWork::tellOfRecall()
                                                : withFiles.arg(files),
                                    .button = tr("Open Without Them"),
                                    .press = [this] { openWithoutAdditions(); },
+                                   .warning = false};
+        });
+    } else if (notes.hasOtherWork) {
+        banner.tell([] {
+            return Banner::Message{.id = u"work.recalled"_s,
+                                   .text = tr("This case has its earlier pins and notes, which Report shows."),
                                    .warning = false};
         });
     }
@@ -213,8 +219,7 @@ void WindowWork::forget(const QString& path)
     askOnce(&window_, u"work.question"_s, tr("Forget your work on %1?").arg(fileNamesOf({path})),
             tr("This deletes its pins, ticket, note and settings, and the list of what you added. The case's files "
                "stay as they are."),
-            tr("Forget"), answered)
-        ->setDefaultButton(QMessageBox::Cancel);
+            tr("Forget"), answered);
 }
 
 void WindowWork::forgetNow(const QString& path, const QString& key)

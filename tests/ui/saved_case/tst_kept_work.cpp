@@ -5,6 +5,7 @@
 #include <QMenu>
 #include <QPlainTextEdit>
 #include <QProcess>
+#include <QTreeView>
 
 #include "tests/ui/saved_case/case_user.h"
 #include "ui/document/work_store.h"
@@ -142,6 +143,7 @@ private Q_SLOTS:
         user.pinTwoViews();
         user.open(user.orders());
         QCOMPARE(ui::Pins::of(user.document()).list().size(), 2U);
+        QVERIFY(user.window().banner()->text().contains(u"earlier pins"));
     }
 
     void aReportFromAPartitionHasThePinsOfTheWholeCase()
@@ -278,6 +280,24 @@ private Q_SLOTS:
             QVERIFY(confirmed > round && stored && stored.value());
             QVERIFY(stored.value()->ticket.toInt() >= confirmed && stored.value()->note.size() == 1'000'000);
         }
+    }
+
+    void theFieldsOfARecordFollowTheZone()
+    {
+        test::CaseUser user;
+        user.open(user.orders());
+        user.workspace().showPage(u"log"_s);
+        user.workspace().selection().select({.dir = u"orders-0"_s, .offset = core::Offset{5}});
+        user.trigger(u"view.record"_s);
+        const auto shows = [&user](const QString& hour) {
+            const QAbstractItemModel* const fields =
+                user.window().layoutOfDocks().panel(u"fields"_s)->findChild<QTreeView*>()->model();
+            const auto flags = Qt::MatchContains | Qt::MatchRecursive;
+            return !fields->match(fields->index(0, 1), Qt::DisplayRole, hour, 1, flags).isEmpty();
+        };
+        QTRY_VERIFY(shows(u"2025-03-03 08:"_s));
+        ui::KeptWork::of(user.document()).edit([](ui::CaseWork& work) { work.zone = u"Asia/Shanghai"_s; });
+        QTRY_VERIFY(shows(u"2025-03-03 16:"_s));
     }
 
     void aReportIsInTheZoneOfTheCaseAndInTheFormOfItsName()

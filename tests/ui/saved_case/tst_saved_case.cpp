@@ -129,7 +129,7 @@ private Q_SLOTS:
         test::CaseUser user;
         openSaved(user, user.folder() + u"/downloads/sample.seglens"_s, sampleOfFormat1());
         QTRY_VERIFY(user.question() != nullptr);
-        QVERIFY(user.question()->text().startsWith(u"Where is demo?") && user.window().workspace() == nullptr);
+        QVERIFY(user.question()->text().startsWith(u"Where is “demo”?") && user.window().workspace() == nullptr);
         user.answer(u"Choose a Folder…"_s);
         user.chooseFile(user.demo());
 
