@@ -146,6 +146,22 @@ void leadWith(const core::CaseIncident& problem, BarContent& bar)
     leadWith(core::Headline{core::phraseOf(problem.title), core::labelOf(problem.first)}, bar);
 }
 
+/// The end of a check renews the bar several times, and the lead of thousands of lost ranges takes half a frame.
+const core::Lead& leadInView(const Document& document, const SharedAssessment& result)
+{
+    static std::weak_ptr<const core::Assessment> assessment;
+    static Scope scope;
+    static core::Lead lead;
+
+    const Scope shown = document.isLogDir() ? document.scope() : Scope{};
+    if (assessment.lock() != result || scope != shown) {
+        assessment = result;
+        scope = shown;
+        lead = core::leadOf(*result, document.caseMap().findingsIn(*result, scope));
+    }
+    return lead;
+}
+
 void chooseHeadline(Document& document, const core::Brief& brief, const BarPlace& place, BarContent& bar)
 {
     const SharedAssessment result = Checks::of(document).assessment();
@@ -153,8 +169,7 @@ void chooseHeadline(Document& document, const core::Brief& brief, const BarPlace
         return;
     }
     const std::vector<const core::CaseIncident*> inView = incidentsInView(document, *result);
-    const Scope scope = document.isLogDir() ? document.scope() : Scope{};
-    const core::Lead lead = core::leadOf(*result, document.caseMap().findingsIn(*result, scope));
+    const core::Lead& lead = leadInView(document, result);
     const bool showsAllReplicas = place.page == u"replicas" && document.partition() != nullptr;
     const core::CaseIncident* const ofAnother = showsAllReplicas ? problemOfAnyReplica(document) : nullptr;
 
@@ -238,7 +253,8 @@ core::StartPermission permissionInBar(const Document& document)
 bool onlyKeepsAProblem(const core::NextStartup& startup)
 {
     const bool loadsWithProblem = startup.rating != core::Rating::Healthy && startup.rating != core::Rating::Blocked;
-    return loadsWithProblem && startup.remaining > 0 && startup.lossSentence.empty();
+    const bool warnsOfTruncation = std::ranges::count(startup.details, startup.lossSentence) > 0;
+    return loadsWithProblem && startup.remaining > 0 && !warnsOfTruncation;
 }
 
 /// Returns what the second line says of the next start, after the warning that it may set.
