@@ -1,12 +1,12 @@
 #include "ui/document/batch_indexes.h"
 
-#include <QCoreApplication>
 #include <QPointer>
 
 #include <algorithm>
 
 #include "ui/document/document.h"
 #include "ui/document/jobs.h"
+#include "ui/jobs/gui_thread.h"
 #include "ui/widgets/words.h"
 
 namespace ui {
@@ -79,8 +79,7 @@ void BatchIndexes::read(core::Offset segment, const QString& slot)
 {
     const std::shared_ptr<const Glance> glance = document_.sharedGlance();
     const auto showPart = [self = QPointer<BatchIndexes>(this), glance, segment](SharedBatchIndex part) {
-        // Posted to the application: the document may go while the job still runs.
-        QMetaObject::invokeMethod(qApp, [self, glance, segment, part = std::move(part)] {
+        postToGuiThread([self, glance, segment, part = std::move(part)] {
             if (self != nullptr && glance == self->document_.sharedGlance()) {
                 self->keep(segment, part);
             }

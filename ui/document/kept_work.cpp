@@ -1,6 +1,5 @@
 #include "ui/document/kept_work.h"
 
-#include <QCoreApplication>
 #include <QPointer>
 
 #include <algorithm>
@@ -8,6 +7,7 @@
 #include "ui/document/demo.h"
 #include "ui/document/document.h"
 #include "ui/document/work_store.h"
+#include "ui/jobs/gui_thread.h"
 
 namespace ui {
 
@@ -73,8 +73,8 @@ void KeptWork::store(const WorkEdit& change)
         return;
     }
     editStoredWork(key_, change, [self = QPointer<KeptWork>(this)](const core::Status& written) {
-        if (!written) { // posted to the application, since the document may be gone
-            QMetaObject::invokeMethod(qApp, [self, error = written.error()] {
+        if (!written) {
+            postToGuiThread([self, error = written.error()] {
                 if (self != nullptr) {
                     emit self->storingFailed(error);
                 }

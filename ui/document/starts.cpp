@@ -12,6 +12,7 @@
 #include "ui/document/document.h"
 #include "ui/document/jobs.h"
 #include "ui/document/kept_work.h"
+#include "ui/jobs/gui_thread.h"
 #include "ui/widgets/words.h"
 
 namespace ui {
@@ -247,8 +248,7 @@ void Starts::predictAll()
     const auto deliver = [self, round, clock](const Key& key, const StartHandle& start) {
         // Each result regroups the rows of the page, so quick ones are shown together at the end.
         const bool isShown = clock.hasExpired(kQuickPredictionsMs);
-        // Posted to the application: the document may go while the job still runs.
-        QMetaObject::invokeMethod(qApp, [self, round, key, start, isShown] {
+        postToGuiThread([self, round, key, start, isShown] {
             if (self != nullptr && self->round_ == round) {
                 const StartHandle before = self->current();
                 self->keep(key, start);

@@ -11,6 +11,7 @@
 #include "ui/document/kept_work.h"
 #include "ui/document/recent.h"
 #include "ui/document/work_store.h"
+#include "ui/jobs/gui_thread.h"
 #include "ui/saved_case/case_opening.h"
 #include "ui/saved_case/case_saving.h"
 #include "ui/widgets/banner.h"
@@ -241,7 +242,7 @@ void WindowWork::forgetNow(const QString& path, const QString& key)
             });
         }
     };
-    forgetStoredWork(key, [tell](bool isGone) { QMetaObject::invokeMethod(qApp, [tell, isGone] { tell(isGone); }); });
+    forgetStoredWork(key, [tell](bool isGone) { postToGuiThread([tell, isGone] { tell(isGone); }); });
 }
 
 } // namespace ui

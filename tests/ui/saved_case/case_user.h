@@ -2,6 +2,7 @@
 // Someone who works on a copy of a real broker's log dir, with a server log beside it.
 
 #include <QFileDialog>
+#include <QLineEdit>
 #include <QMessageBox>
 #include <QPushButton>
 
