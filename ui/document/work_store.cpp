@@ -3,13 +3,13 @@
 #include <QCryptographicHash>
 #include <QDir>
 #include <QFileInfo>
-#include <QLockFile>
 #include <QSaveFile>
 #include <QThreadPool>
 
 #include <future>
 #include <map>
 #include <mutex>
+#include <sys/file.h>
 #include <vector>
 
 #include "ui/document/stored_settings.h"
@@ -22,7 +22,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr qint64 kMostStoredWorkBytes = qint64{512} << 20;
-constexpr int kWorkLockWaitMs = 10'000;
 
 struct WaitingEdit {
     WorkEdit edit;
@@ -75,8 +74,10 @@ core::Status writeEditsIn(const QDir& folder, const std::vector<WaitingEdit>& ed
 
     const bool isPrivate =
         folder.mkpath(folder.path()) && QFile::setPermissions(folderOfAllWork(), kOwnerOnly | QFile::ExeOwner);
-    QLockFile lock(folder.filePath(u"lock"_s));
-    if (!isPrivate || !lock.tryLock(kWorkLockWaitMs)) {
+
+    // The system ends this lock with its process. One of QLockFile can outlast a kill by half a minute.
+    QFile lock(folder.filePath(u"lock"_s));
+    if (!isPrivate || !lock.open(QIODevice::WriteOnly) || ::flock(lock.handle(), LOCK_EX) != 0) {
         return failure();
     }
 

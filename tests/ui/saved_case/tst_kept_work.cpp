@@ -52,7 +52,7 @@ void useSettingsIn(const QString& folder)
             work.note = QString(1'000'000, u'n');
         };
         ui::editStoredWork(u"killed"_s, countOn, [number](const core::Status& written) {
-            std::fprintf(stderr, "%d\n", written ? *number : -1);
+            std::fprintf(stderr, "stored %d\n", written ? *number : -1);
         });
         ui::waitForStoredWork();
     }
@@ -121,7 +121,7 @@ private Q_SLOTS:
 
         QCOMPARE(filesBelow(user.demo()), caseFiles);
         ui::waitForStoredWork();
-        const QStringList stored = filesBelow(folderOfCases());
+        const QStringList stored = filesBelow(folderOfCases()).filter(u".json"_s);
         QCOMPARE(stored.size(), 1);
         QVERIFY(!test::textOfFile(stored.front()).contains("secret"));
         for (const QString& path : {folderOfCases(), stored.front()}) {
@@ -247,7 +247,7 @@ private Q_SLOTS:
         user.open(user.demo());
         user.document().setNow(core::TimestampMs{1000});
         ui::waitForStoredWork();
-        const QString file = filesBelow(folderOfCases()).value(0);
+        const QString file = filesBelow(folderOfCases()).filter(u".json"_s).value(0);
         const QByteArray newer = test::textOfFile(file).replace("\"version\": 1", "\"version\": 2");
         test::writeText(file, newer);
 
@@ -270,14 +270,19 @@ private Q_SLOTS:
             writer.setProcessEnvironment(environment);
             writer.setReadChannel(QProcess::StandardError);
             writer.start(QCoreApplication::applicationFilePath(), {u"kept_work"_s});
-            QVERIFY(writer.waitForReadyRead(60'000));
+            QByteArray said;
+            while (!said.contains("stored ")) { // Qt may warn of something first
+                QVERIFY(writer.waitForReadyRead(60'000));
+                said += writer.readAllStandardError();
+            }
             QThread::msleep(static_cast<unsigned long>(round)); // so that the kills meet different parts of a write
             writer.kill();
             QVERIFY(writer.waitForFinished());
 
-            const int confirmed = writer.readAllStandardError().trimmed().split('\n').last().toInt();
+            said += writer.readAllStandardError();
+            const int confirmed = said.trimmed().split(' ').last().toInt();
             const auto stored = ui::readStoredWork(u"killed"_s);
-            QVERIFY(confirmed > round && stored && stored.value());
+            QVERIFY2(confirmed > round && stored && stored.value(), said.constData());
             QVERIFY(stored.value()->ticket.toInt() >= confirmed && stored.value()->note.size() == 1'000'000);
         }
     }
