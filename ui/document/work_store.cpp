@@ -9,9 +9,9 @@
 #include <future>
 #include <map>
 #include <mutex>
-#include <sys/file.h>
 #include <vector>
 
+#include "core/io/system.h"
 #include "ui/document/stored_settings.h"
 #include "ui/document/work_json.h"
 
@@ -64,6 +64,23 @@ core::Result<std::optional<CaseWork>> readWorkIn(const QDir& folder)
     return std::optional(std::move(file.work));
 }
 
+/// The system ends this lock with its process. One of QLockFile can outlast a kill by half a minute.
+bool takeWorkLock(QFile& file)
+{
+    constexpr int kPauseMs = 20;
+    constexpr int kMostWaitMs = 10'000;
+    if (!file.open(QIODevice::WriteOnly)) {
+        return false;
+    }
+    for (int waitedMs = 0; waitedMs < kMostWaitMs; waitedMs += kPauseMs) {
+        if (core::sys::lock(file.handle())) {
+            return true;
+        }
+        core::sys::pause(kPauseMs);
+    }
+    return false;
+}
+
 core::Status writeEditsIn(const QDir& folder, const std::vector<WaitingEdit>& edits)
 {
     constexpr QFile::Permissions kOwnerOnly = QFile::ReadOwner | QFile::WriteOwner;
@@ -75,9 +92,8 @@ core::Status writeEditsIn(const QDir& folder, const std::vector<WaitingEdit>& ed
     const bool isPrivate =
         folder.mkpath(folder.path()) && QFile::setPermissions(folderOfAllWork(), kOwnerOnly | QFile::ExeOwner);
 
-    // The system ends this lock with its process. One of QLockFile can outlast a kill by half a minute.
     QFile lock(folder.filePath(u"lock"_s));
-    if (!isPrivate || !lock.open(QIODevice::WriteOnly) || ::flock(lock.handle(), LOCK_EX) != 0) {
+    if (!isPrivate || !takeWorkLock(lock)) {
         return failure();
     }
 
