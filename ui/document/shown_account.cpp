@@ -10,7 +10,6 @@
 
 #include <algorithm>
 
-#include "core/diagnosis/offsets/account_text.h"
 #include "core/diagnosis/offsets/listed_account.h"
 #include "core/diagnosis/offsets/make_account.h"
 #include "ui/document/checks.h"
@@ -45,14 +44,14 @@ const AbsentRange* absentAt(std::span<const AbsentRange> ranges, std::int64_t of
     return found != ranges.end() && found->from <= offset ? &*found : nullptr;
 }
 
-core::Text countPhrase(const core::Account& account, const AbsentRange& range)
+core::SumPart sumPartOf(const core::Account& account, const AbsentRange& range)
 {
     const core::AccountRange* const whole = account.at(core::Offset{range.from});
     if (whole != nullptr && whole->listed && whole->offsets.size() == range.to - range.from) {
-        return core::partPhrase(account, core::sumPartOf(*whole));
+        return core::sumPartOf(*whole);
     }
     const bool inferred = whole != nullptr && whole->inferred;
-    return core::partPhrase(account, {range.fate.state, range.fate.unless, range.to - range.from, inferred});
+    return {range.fate.state, range.fate.unless, range.to - range.from, inferred};
 }
 
 std::optional<std::int64_t> nextRangeOf(const core::Account& account, const Fate& fate, std::int64_t offset)
@@ -142,14 +141,18 @@ void ShownAccount::takeChecked()
 
 void ShownAccount::listChecked()
 {
-    const auto list = [checked = checked_, dir = document_.partition()->dir](const core::RunContext&) {
+    using Shared = std::shared_ptr<const core::Account>;
+    const auto list = [checked = checked_, shown = account_,
+                       dir = document_.partition()->dir](const core::RunContext&) {
         const core::ReplicaAccount& own = checked->accounts.front();
         const core::AffectedPartition listed = checked->verdict.affected().ofReplica(dir, own.logDir);
-        return core::accountAsListed(own.account, listed, own.logDir);
+        core::Account account = core::accountAsListed(own.account, listed, own.logDir);
+        return shown != nullptr && *shown == account ? shown
+                                                     : std::make_shared<const core::Account>(std::move(account));
     };
-    const auto show = [this, checked = checked_](const core::Result<core::Account>& listed) {
-        if (checked == checked_) {
-            set(listed ? std::make_shared<const core::Account>(listed.value()) : account_);
+    const auto show = [this, checked = checked_](const core::Result<Shared>& listed) {
+        if (checked == checked_ && listed && listed.value() != account_) { // the steps rarely change it
+            set(listed.value());
             grow();
         }
     };
@@ -157,7 +160,7 @@ void ShownAccount::listChecked()
     // Usually the account changes in the same frame as the verdict. With thousands of ranges, that frame would be late.
     constexpr std::size_t kMostRangesAtOnce = 1000;
     if (checked_->accounts.front().account.ranges.size() > kMostRangesAtOnce) {
-        Jobs::of(document_).run<core::Account>(this, QStringLiteral("account"), QString(), list, show);
+        Jobs::of(document_).run<Shared>(this, QStringLiteral("account"), QString(), list, show);
     } else {
         show(list({}));
     }

@@ -8,8 +8,7 @@
 #include <span>
 #include <vector>
 
-#include "core/base/text.h"
-#include "core/diagnosis/offsets/account.h"
+#include "core/diagnosis/offsets/account_text.h"
 
 namespace core {
 struct Assessment;
@@ -41,8 +40,8 @@ struct AbsentRange {
 std::vector<AbsentRange> absentRanges(const core::Account& account, std::int64_t firstBase);
 /// Null if none has the offset.
 const AbsentRange* absentAt(std::span<const AbsentRange> ranges, std::int64_t offset);
-/// "1,566 missing"
-core::Text countPhrase(const core::Account& account, const AbsentRange& range);
+/// For words such as "1,566 missing".
+core::SumPart sumPartOf(const core::Account& account, const AbsentRange& range);
 
 /// Where the first range with this fate after `offset` begins. The first one follows the last.
 std::optional<std::int64_t> nextRangeOf(const core::Account& account, const Fate& fate, std::int64_t offset);

@@ -354,8 +354,10 @@ void IndexesView::takeJudged(core::IndexHealth health)
     Document& document = context_.document;
     if (const ShownAccount& shown = ShownAccount::of(document); shown.account() != nullptr) {
         health.holes.clear(); // the account also has those that are explained, and the timeline's words for them
+        const core::PartPhrases phrases(*shown.account());
         for (const AbsentRange& range : shown.absent()) {
-            health.holes.push_back({{range.from}, {range.to}, countPhrase(*shown.account(), range), range.fate.isLoss()});
+            const core::Text count = phrases.of(sumPartOf(*shown.account(), range));
+            health.holes.push_back({{range.from}, {range.to}, count, range.fate.isLoss()});
         }
     }
     const bool alone = document.partition()->segments.empty();

@@ -391,6 +391,8 @@ std::vector<ListRow> RecordListModel::withAbsent(const ReadRows& found, std::opt
         return found.rows;
     }
 
+    const core::Account& account = *account_.account();
+    const core::PartPhrases phrases(account);
     std::vector<ListRow> all;
     // Adds the absent ranges between `from` and `end`; none if either is unknown.
     const auto addUpTo = [&](std::optional<std::int64_t> end, const core::ListPlace& place, double share) {
@@ -402,7 +404,7 @@ std::vector<ListRow> RecordListModel::withAbsent(const ReadRows& found, std::opt
                  .share = share,
                  .selection = {.dir = decodedName(document_.partition()->dir), .offset = core::Offset{range->from}},
                  .lastOffset = core::Offset{range->to - 1},
-                 .problem = countPhrase(*account_.account(), *range),
+                 .problem = phrases.of(sumPartOf(account, *range)),
                  .absent = *range});
         }
     };

@@ -106,7 +106,9 @@ void TimelinePainter::holes(const TimelineBand& band)
         }
         if (const QRectF room = box.adjusted(4, 0, -4, 0); room.width() > scaled(kGlyph)) {
             const QColor ink = inkOf(hole->fate);
-            if (!write(room, localized(countPhrase(*scene_.data.account, *hole)), boldFont_, ink, Qt::AlignHCenter)) {
+            const core::Account& account = *scene_.data.account;
+            const QString count = localized(core::partPhrase(account, sumPartOf(account, *hole)));
+            if (!write(room, count, boldFont_, ink, Qt::AlignHCenter)) {
                 write(room, formatCount(hole->to - hole->from), boldFont_, ink, Qt::AlignHCenter);
             }
         }

@@ -131,6 +131,7 @@ struct AccountRange {
     bool hasCopy() const { return onOtherReplica || uploaded; }
     /// Whether the range is corrupt or missing, in whole or in part.
     bool isUnexplained() const { return isDamage(state) || isDamage(holeState); }
+    friend bool operator==(const AccountRange&, const AccountRange&) = default;
 };
 
 struct Account {
@@ -151,6 +152,7 @@ struct Account {
     /// Splits ranges at both ends of `span`, and returns those inside. Nothing is removed. Beyond the end, offsets are
     /// added as missing. The next call invalidates the pointers.
     std::vector<AccountRange*> cutOut(OffsetSpan span);
+    friend bool operator==(const Account&, const Account&) = default;
 };
 
 /// The offsets of the ranges for which `holds` is true.

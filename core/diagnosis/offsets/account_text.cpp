@@ -145,17 +145,28 @@ std::vector<SumPart> sumParts(const Account& account)
 
 Text partPhrase(const Account& account, const SumPart& part)
 {
+    return PartPhrases(account).of(part);
+}
+
+PartPhrases::PartPhrases(const Account& account)
+    : isByRetention_(account.byRetention)
+    , isCompacted_(account.count(OffsetState::Compacted) > 0)
+{
+}
+
+Text PartPhrases::of(const SumPart& part) const
+{
     const char* words = wordsOf(part.state).count;
     if (part.unless != AccountRange::Unless::Nothing) {
         words = wordsOf(part.unless).count;
-    } else if (part.state == OffsetState::Deleted && account.byRetention) {
+    } else if (part.state == OffsetState::Deleted && isByRetention_) {
         words = TR("%1 deleted by retention");
     }
     const Text phrase = sentence(words, {arg::count(part.offsets)});
 
     // The cleaner may have removed some of these records before the damage.
     const bool isPlainDamage = isDamage(part.state) && part.unless == AccountRange::Unless::Nothing;
-    if (isPlainDamage && account.count(OffsetState::Compacted) > 0) {
+    if (isPlainDamage && isCompacted_) {
         return withBoundOfCount(phrase, CountBound::UpTo);
     }
     if (isPlainDamage || part.state == OffsetState::GivenUp) {

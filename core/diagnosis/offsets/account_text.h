@@ -23,6 +23,17 @@ SumPart sumPartOf(const AccountRange& range);
 std::vector<SumPart> sumParts(const Account& account);
 /// One term in words, such as "1,566 missing".
 Text partPhrase(const Account& account, const SumPart& part);
+
+/// The same for many parts of one account, whose ranges are then looked at only once.
+class PartPhrases {
+public:
+    explicit PartPhrases(const Account& account);
+    Text of(const SumPart& part) const;
+
+private:
+    bool isByRetention_;
+    bool isCompacted_;
+};
 /// The same in a plan, whose losses are not those of a past repair: "60 lost".
 Text partInPlanPhrase(const Account& account, const SumPart& part);
 
