@@ -203,7 +203,8 @@ void explainIncident(Section& section, const CaseAnswer& answer, const core::Cas
     if (namesCause) {
         section.add(localized(likelyCause), SectionLine::Style::Quiet);
     }
-    if (incident.inferred && !incident.first.isQuestion) {
+    const bool causeSaysHowSure = namesCause && answer.causeOf(incident).has(core::Trait::OffsetGap);
+    if (incident.inferred && !incident.first.isQuestion && !causeSaysHowSure) {
         section.add(IncidentWords::tr("This is inferred: the files do not prove it."), SectionLine::Style::Quiet);
     }
 }

@@ -16,7 +16,7 @@ namespace ui {
 
 namespace {
 
-constexpr int kLeastPlaceWidth = 440;
+constexpr int kLeastPlaceWidth = 420; // three fit a laptop
 
 core::OffsetSet offsetsOfPartition(const std::map<std::string, core::OffsetSet>& all, const std::string& partition)
 {

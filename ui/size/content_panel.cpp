@@ -48,7 +48,7 @@ void ContentPanel::setContent(std::shared_ptr<const core::SizeAnswer> content)
     if (content_ != nullptr) {
         parts_->setProfile(content_->profile);
         lines_->setLines(core::contentLines(*content_));
-        lists_->layout()->setContentsMargins(scaled(kSectionMargin), scaled(10), scaled(kSectionMargin), scaled(8));
+        lists_->layout()->setContentsMargins(scaled(kSectionMargin), scaled(8), scaled(kSectionMargin), scaled(4));
         lists_->layout()->setSpacing(scaled(4));
         showTable();
     }

@@ -91,21 +91,28 @@ void SizePartsBar::paintLegend(QPainter& painter, const QRectF& legend) const
 {
     const Tints tints = Tints::current();
     QRectF name(legend.topLeft(), QSizeF(legend.width() / static_cast<double>(parts_.size()), legend.height() / 2));
+
+    // The bar shows the shares too, so all percentages are left out if one would touch the next figure.
+    const auto widthOfBytes = [](const Part& part) {
+        return QFontMetricsF(bold(secondaryFont())).horizontalAdvance(formatBytes(part.bytes)) + scaled(6);
+    };
+    const auto percentOf = [this](const Part& part) { return percentText(shareOf(part.bytes, total_), 1); };
+    const bool showsPercent = std::ranges::all_of(parts_, [&](const Part& part) {
+        const double width = widthOfBytes(part) + QFontMetricsF(secondaryFont()).horizontalAdvance(percentOf(part));
+        return width + scaled(8) <= name.width();
+    });
+
     for (const Part& part : parts_) {
         const QRectF swatch(qRound(name.left()), qRound(name.center().y()) - scaled(6), scaled(18), scaled(13));
         paintPartBox(painter, swatch, part.colour);
         drawElided(&painter, name.adjusted(scaled(24), 0, 0, 0), localizedSource(part.name), bodyFont(),
                    tints.color(Tint::Text));
 
-        const QString bytes = formatBytes(part.bytes);
-        QRectF figures = name.translated(0, name.height());
-        drawElided(&painter, figures, bytes, bold(secondaryFont()), tints.color(Tint::Text));
-
-        // The bar shows the shares too, so a percentage without room is left out.
-        const QString percent = percentText(shareOf(part.bytes, total_), 1);
-        figures.setLeft(figures.left() + painter.fontMetrics().horizontalAdvance(bytes) + scaled(6));
-        if (QFontMetricsF(secondaryFont()).horizontalAdvance(percent) <= figures.width()) {
-            drawElided(&painter, figures, percent, secondaryFont(), tints.color(Tint::Text2));
+        const QRectF figures = name.translated(0, name.height());
+        drawElided(&painter, figures, formatBytes(part.bytes), bold(secondaryFont()), tints.color(Tint::Text));
+        if (showsPercent) {
+            drawElided(&painter, figures.adjusted(widthOfBytes(part), 0, 0, 0), percentOf(part), secondaryFont(),
+                       tints.color(Tint::Text2));
         }
         name.moveLeft(name.right());
     }

@@ -6,6 +6,7 @@
 #include <QCoreApplication>
 #include <QHideEvent>
 #include <QMenu>
+#include <QPainter>
 #include <QScrollBar>
 
 #include "core/remedy/size/size_filters.h"
@@ -33,6 +34,7 @@ namespace {
 
 constexpr int kSizeProgressMs = 200;
 constexpr int kLeastSizeColumn = 390;
+constexpr int kHeightOfTwoPanels = 580; // with the headline
 
 core::MomentWords momentsNear(core::TimestampMs now)
 {
@@ -63,12 +65,13 @@ SizeView::SizeView(const ViewContext& context, QWidget* parent)
 {
     setObjectName(QStringLiteral("size"));
     headline_->setObjectName(QStringLiteral("size.headline"));
-    setGround(page_, Tint::Base);
     setFocusProxy(scroll_);
     scroll_->setFocusPolicy(Qt::ClickFocus);
 
     // The widths of the columns do not depend on their texts, which change while the page fills.
-    columns_ = layRow(nullptr, {{content_, 50}, {makeShrinkColumn(), 43}, {trial_, 44}});
+    outlookPanels_ = layRow(nullptr, {makeShrinkColumn(), {trial_, 1}}, {}, 1);
+    columns_ = layRow(nullptr, {{content_, 50}, outlookPanels_}, {}, 1);
+    onEvent(page_, {QEvent::Paint}, [this] { paintGround(); });
     for (QWidget* const column : std::array<QWidget*, 3>{content_, shrinking_, trial_}) {
         column->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     }
@@ -108,10 +111,22 @@ QWidget* SizeView::makeShrinkColumn()
     tablesLink_->setObjectName(QStringLiteral("size.tables"));
     tablesLink_->setCheckable(true);
     QLayout* const linkRow = layRow(nullptr, {tablesLink_, boxStretch()}, {scaled(kSectionMargin) - 3, 4, 0, 4});
-    QLayout* const column = layColumn(nullptr, {shrinkHeader_, retention_, newRule(QFrame::HLine), compaction_,
-                                                boxStretch(), newRule(QFrame::HLine), linkRow});
-    layRow(shrinking_, {newRule(QFrame::VLine), {column, 1}, newRule(QFrame::VLine)});
+    layColumn(shrinking_, {shrinkHeader_, retention_, newRule(QFrame::HLine), compaction_, linkRow, boxStretch()});
     return shrinking_;
+}
+
+/// The panels leave a pixel between them, in whichever way they are arranged.
+void SizeView::paintGround()
+{
+    const Tints tints = Tints::current();
+    QPainter painter(page_);
+    painter.fillRect(page_->rect(), tints.color(Tint::Base));
+    painter.fillRect(columns_->geometry(), tints.color(Tint::Line));
+    for (const QWidget* const panel : std::array<QWidget*, 3>{content_, shrinking_, trial_}) {
+        if (panel->isVisible()) {
+            painter.fillRect(panel->geometry(), tints.color(Tint::Base));
+        }
+    }
 }
 
 bool SizeView::isLoaded() const
@@ -182,6 +197,13 @@ void SizeView::arrange()
 {
     const bool isStacked = width() < scaled(kLeastSizeColumn) * (content_->isHidden() ? 2 : 3);
     columns_->setDirection(isStacked ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+
+    // The two short panels share a column where that is high enough, since each alone would leave its own half empty.
+    const bool sharesColumn = isStacked || (!content_->isHidden() && height() >= scaled(kHeightOfTwoPanels));
+    outlookPanels_->setDirection(sharesColumn ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    outlookPanels_->setStretchFactor(shrinking_, sharesColumn ? 0 : 1);
+    columns_->setStretchFactor(outlookPanels_, sharesColumn ? 50 : 87);
+
     if (tables_ != nullptr) { // the link that closes them stays in sight above
         tables_->setFixedHeight(std::max(height() - scaled(34), scaled(340)));
     }
@@ -311,7 +333,7 @@ void SizeView::refresh()
         return;
     }
     headline_->setFont(sized(headlineFont(), 18));
-    headline_->setContentsMargins(scaled(kSectionMargin), scaled(14), scaled(kSectionMargin), scaled(14));
+    headline_->setContentsMargins(scaled(kSectionMargin), scaled(9), scaled(kSectionMargin), scaled(9));
     scroll_->setAccessibleName(tr("Size"));
     shrinkHeader_->setTexts(tr("When it shrinks"));
     setQuiet(policy_, secondaryFont());

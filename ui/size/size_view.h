@@ -58,6 +58,7 @@ protected:
 private:
     QWidget* makeShrinkColumn();
     void arrange();
+    void paintGround();
     void showTables(bool shows);
 
     void invalidate();
@@ -80,8 +81,9 @@ private:
     LinkButton* tablesLink_;
     TrialPanel* trial_;
     QBoxLayout* columns_ = nullptr;
-    SegmentTables* tables_ = nullptr; // made on first use
-    QPointer<QWidget> scrollTarget_;  // stays at the top while the page fills, until the user scrolls
+    QBoxLayout* outlookPanels_ = nullptr; // `shrinking_` and `trial_`
+    SegmentTables* tables_ = nullptr;     // made on first use
+    QPointer<QWidget> scrollTarget_;      // stays at the top while the page fills, until the user scrolls
 
     std::shared_ptr<const core::SizeOutlook> outlook_;
     std::shared_ptr<const core::TrialOutcome> outcome_;

@@ -58,7 +58,7 @@ TrialPanel::TrialPanel(QWidget* parent)
     grid_->addWidget(realCaption_, 0, 2);
     grid_->setColumnStretch(1, 1);
     layColumn(this, {header_, grid_, layRow(nullptr, {more_, boxStretch()}, {scaled(kSectionMargin) - 3, 0, 0, 0}),
-                     lines_, boxStretch(), footer_});
+                     lines_, footer_, boxStretch()});
 
     more_->setObjectName(QStringLiteral("trial.more"));
     more_->setCheckable(true);
@@ -208,7 +208,7 @@ void TrialPanel::refresh()
     footer_->setText(tr("This is only a trial. It changes nothing in Kafka, on other pages or in the report, and ends "
                         "when you leave this page."));
     footer_->setFont(secondaryFont());
-    footer_->setContentsMargins(margin, scaled(8), margin, scaled(8));
+    footer_->setContentsMargins(margin, 0, margin, scaled(8));
     setInk(footer_, isOn() ? tints.foreground(Look::Slow) : tints.color(Tint::Text2));
     update();
 }
@@ -218,7 +218,6 @@ void TrialPanel::paintEvent(QPaintEvent*)
     const Tints tints = Tints::current();
     QPainter painter(this);
     painter.fillRect(header_->geometry(), isOn() ? tints.background(Look::Slow) : tints.color(Tint::Window));
-    painter.fillRect(0, footer_->y(), width(), 1, tints.color(Tint::Line));
     if (!isOn()) {
         painter.fillRect(0, header_->geometry().bottom(), width(), 1, tints.color(Tint::Line));
         return;

@@ -26,6 +26,7 @@ constexpr int kProblemLabelLeft = 43;
 constexpr int kCurrentProblemEdge = 3;
 constexpr int kMostPercentOfColumn = 30; // so that the title keeps room
 constexpr int kLeastProblemTitle = 170;
+constexpr int kWidestTableTitle = 560;
 constexpr std::size_t kMeasuredProblems = 200;
 
 const QString& problemCellText(const ProblemList::Row& row, int column)
@@ -367,13 +368,14 @@ void ProblemList::fitColumns()
         }
     }
     if (isTable()) {
-        widenForNote();
+        widenLastColumn();
     }
     caption_->setVisible(!table_->isColumnHidden(Offsets));
 }
 
-/// The note of the total spans the last columns. They take the room for it from the titles, where those have any.
-void ProblemList::widenForNote()
+/// The note of the total spans the last columns. They take the room for it from the titles, where those have any. On a
+/// wide screen they take more, so that the counts stay near the words that they belong to.
+void ProblemList::widenLastColumn()
 {
     int others = 0;
     int ofNote = 0;
@@ -382,7 +384,8 @@ void ProblemList::widenForNote()
         ofNote += column >= Written ? table_->columnWidth(column) : 0;
     }
     const int wanted = QFontMetrics(bodyFont()).horizontalAdvance(rows().back().written) + scaled(kSectionMargin) + 1;
-    const int more = std::min(wanted - ofNote, width() - others - 2 * scaled(kLeastProblemTitle));
+    const int forNote = std::min(wanted - ofNote, width() - others - 2 * scaled(kLeastProblemTitle));
+    const int more = std::max(forNote, width() - others - scaled(kWidestTableTitle));
     if (more > 0 && !table_->isColumnHidden(Outcome)) {
         table_->setColumnWidth(Outcome, table_->columnWidth(Outcome) + more);
     }

@@ -88,7 +88,7 @@ private:
     void showHeader();
     void fitRows();
     void fitColumns();
-    void widenForNote();
+    void widenLastColumn();
 
     Model* model_;
     SectionHeader* header_;

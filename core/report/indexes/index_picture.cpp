@@ -15,6 +15,11 @@ namespace core {
 
 namespace {
 
+double decadeBelow(double density)
+{
+    return std::pow(10.0, std::floor(std::log10(density)));
+}
+
 using PictureBar = IndexPicture::Bar;
 
 constexpr double kNarrowestFinding = 5; // pixels
@@ -173,8 +178,6 @@ private:
             picture_.ceiling *= kLogMargin;
         }
     }
-
-    static double decadeBelow(double density) { return std::pow(10.0, std::floor(std::log10(density))); }
 
     double xOf(std::int64_t offset) const
     {
@@ -443,7 +446,7 @@ std::vector<double> IndexPicture::gridDensities(double leastHeight) const
     if (floor <= 0) {
         constexpr double kLeastShare = 0.24; // more lines would be clutter
         const double least = ceiling * std::max(leastHeight, kLeastShare);
-        const double decade = std::pow(10.0, std::floor(std::log10(least)));
+        const double decade = decadeBelow(least);
         constexpr std::array kRoundFactors{1, 2, 5, 10};
         const auto isEnough = [&](int factor) { return factor * decade >= least; };
         const double step = decade * *std::find_if(kRoundFactors.begin(), kRoundFactors.end() - 1, isEnough);
