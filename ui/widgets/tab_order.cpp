@@ -3,14 +3,20 @@
 
 #include "ui/widgets/tab_order.h"
 
+#include <QApplication>
+#include <QPainter>
 #include <QScrollArea>
 
 #include <algorithm>
 #include <vector>
 
+#include "ui/widgets/style_paint.h"
+
 namespace ui {
 
 namespace {
+
+constexpr QLatin1StringView kFocusRingName("focusRing");
 
 /// A child widget with the stops in it.
 struct TabGroup {
@@ -84,11 +90,56 @@ QWidgetList tabStopsWith(QWidget& widget, const QWidget* start)
     return stops;
 }
 
+/// Lies over an area until the focus moves on. A button or a field shows the focus by itself, but an area may have no
+/// current row, or no cursor in view.
+class FocusRing : public QWidget {
+public:
+    explicit FocusRing(QWidget& area)
+        : QWidget(&area)
+    {
+        setObjectName(kFocusRingName);
+        setAttribute(Qt::WA_TransparentForMouseEvents);
+        area.installEventFilter(this);
+        connect(qApp, &QApplication::focusChanged, this, &QObject::deleteLater);
+        fit();
+        show();
+    }
+
+protected:
+    bool eventFilter(QObject* /*area*/, QEvent* event) override
+    {
+        if (event->type() == QEvent::Resize) {
+            fit();
+        }
+        return false;
+    }
+
+    void paintEvent(QPaintEvent* /*event*/) override
+    {
+        QPainter painter(this);
+        drawFocus(&painter, rect(), /*onAccent=*/false);
+    }
+
+private:
+    /// Without the mask, each scroll would paint the whole area.
+    void fit()
+    {
+        constexpr int kRing = 3;
+        setGeometry(parentWidget()->rect());
+        setMask(QRegion(rect()) - rect().adjusted(kRing, kRing, -kRing, -kRing));
+    }
+};
+
 } // namespace
 
 QWidgetList tabStopsIn(QWidget& root)
 {
     return tabStopsWith(root, nullptr);
+}
+
+void removeFocusRing(const QWidget& window)
+{
+    qDeleteAll(window.findChildren<QWidget*>(kFocusRingName));
 }
 
 bool focusNeighbour(QWidget& window, bool forwards)
@@ -107,6 +158,9 @@ bool focusNeighbour(QWidget& window, bool forwards)
         }
     }
     next->setFocus(forwards ? Qt::TabFocusReason : Qt::BacktabFocusReason);
+    if (qobject_cast<QAbstractScrollArea*>(next) != nullptr) {
+        new FocusRing(*next);
+    }
     return true;
 }
 

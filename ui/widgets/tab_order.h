@@ -12,4 +12,7 @@ QWidgetList tabStopsIn(QWidget& root);
 /// focus has no place on the screen, as when it is being hidden.
 bool focusNeighbour(QWidget& window, bool forwards);
 
+/// Takes away the ring that focusNeighbour() draws around an area, so that it does not get into a picture.
+void removeFocusRing(const QWidget& window);
+
 } // namespace ui

@@ -10,6 +10,7 @@
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/fonts.h"
 #include "ui/widgets/style_paint.h"
+#include "ui/widgets/tab_order.h"
 
 namespace ui {
 
@@ -57,6 +58,7 @@ WidgetPicture::WidgetPicture(QString title, std::vector<QWidget*> parts)
     : title_(std::move(title))
     , parts_(std::move(parts))
 {
+    removeFocusRing(*parts_.front()->window());
     for (const QWidget* const part : parts_) {
         span_ |= placeInWindow(*part);
     }

@@ -93,6 +93,25 @@ QStringList faultsOfTabOrder(QWidget& window)
     return returns.size() > 1 ? faults + returns : faults; // one leads from the end to the top
 }
 
+/// The stops at which the window looks the same with and without the focus.
+QStringList stopsThatHideTheFocus(QWidget& window)
+{
+    QStringList faults;
+    for (qsizetype left = walkWith(Qt::Key_Tab).size(); left > 0; --left) {
+        QWidget* const from = QApplication::focusWidget();
+        const QImage before = window.grab().toImage();
+        QTest::keyClick(from, Qt::Key_Tab);
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+
+        const QWidget* const stop = QApplication::focusWidget();
+        const QRect place(stop->mapTo(&window, QPoint()), stop->size());
+        if (stop != from && window.grab().toImage().copy(place) == before.copy(place)) {
+            faults << u"the focus does not show at "_s + describe(stop);
+        }
+    }
+    return faults;
+}
+
 void waitUntilQuiet(ui::MainWindow& window)
 {
     int quiet = 0; // painting asks for more rows
@@ -106,7 +125,8 @@ void expectTabOrder(ui::MainWindow& window, const QString& place)
 {
     waitUntilQuiet(window);
     window.workspace()->focusPage();
-    const QStringList faults = faultsOfTabOrder(window);
+    QStringList faults = faultsOfTabOrder(window);
+    faults += stopsThatHideTheFocus(window);
     for (const QString& fault : faults) {
         qWarning().noquote() << place << fault;
     }
