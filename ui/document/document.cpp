@@ -297,13 +297,21 @@ void Document::setStage(Stage stage)
     emit stageChanged();
 }
 
-void Document::fail(const core::Error& error)
+QString Document::failure() const
 {
-    const core::Text message = error.message();
+    if (!openingError_) {
+        return {};
+    }
+    const core::Text message = openingError_->message();
     const std::vector<core::TextArg> args = message.args.list();
     // An error of the system names the path and then the reason.
-    const bool namesPath = error.code == core::Errc::Io && args.size() == 2 && localized(args[0]) == shownName(path_);
-    failure_ = tr("Can't open %1: %2.").arg(shownName(path_), namesPath ? localized(args[1]) : localized(message));
+    const bool namesPath =
+        openingError_->code == core::Errc::Io && args.size() == 2 && localized(args[0]) == shownName(path_);
+    return tr("Can't open %1: %2.").arg(shownName(path_), namesPath ? localized(args[1]) : localized(message));
+}
+
+void Document::fail(const core::Error& error)
+{
     openingError_ = error;
     checks_->forgetReplica(); // its findings describe files that can no longer be read
     setStage(Stage::Failed);

@@ -69,7 +69,7 @@ public:
     QString title() const;     // "orders-3"
     QString placePath() const; // the partition dir or file on disk, for the status bar
     Stage stage() const { return stage_; }
-    QString failure() const { return failure_; } // Failed: one sentence
+    QString failure() const; // Failed: one sentence
     /// Set if the paths are stored results. There are no files to show then, so the stage is Failed.
     SharedResults mergedResults() const { return mergedResults_; }
 
@@ -198,7 +198,6 @@ private:
     bool written_ = false;
     std::shared_ptr<const core::Case> wholeCase_;
     Stage stage_ = Stage::Opening;
-    QString failure_;
     SharedResults mergedResults_;
     std::shared_ptr<const Glance> glance_;
     core::Settings settings_;

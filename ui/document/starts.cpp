@@ -83,7 +83,7 @@ void Starts::adopt(const Glance& glance)
 {
     ++round_;
     known_.clear();
-    failure_.clear();
+    failure_.reset();
     predicting_ = false;
     predictingAll_ = false;
     const auto any = [&glance](bool clean) {
@@ -174,7 +174,7 @@ bool Starts::isLarge() const
 
 void Starts::predictCurrent()
 {
-    failure_.clear();
+    failure_.reset();
     predicting_ = false;
     if (document_.partition() == nullptr || current() != nullptr) {
         return;
@@ -202,13 +202,21 @@ void Starts::predictCurrent()
             predicting_ = false;
             if (result) {
                 keep(key, result.value());
-            } else if (result.error().code == core::Errc::Cancelled) {
-                failure_ = tr("The prediction was cancelled.");
             } else {
-                failure_ = tr("The next startup cannot be predicted: %1.").arg(localized(result.error().message()));
+                failure_ = result.error();
             }
             emit predicted();
         });
+}
+
+QString Starts::failure() const
+{
+    if (!failure_) {
+        return {};
+    }
+    return failure_->code == core::Errc::Cancelled
+               ? tr("The prediction was cancelled.")
+               : tr("The next startup cannot be predicted: %1.").arg(localized(failure_->message()));
 }
 
 void Starts::predictAgain()

@@ -63,7 +63,7 @@ public:
     /// For the chosen release and kind; null: not known yet, or failed.
     StartHandle current() const { return at(line(), isClean()); }
     StartHandle at(std::size_t line, bool clean) const;
-    QString failure() const { return failure_; } // of the current one: a sentence
+    QString failure() const; // of the current one: a sentence
     bool isPredicting() const { return predicting_; }
     /// All release lines, clean and unclean; arrive one by one.
     void predictAll();
@@ -107,7 +107,7 @@ private:
     bool foundMixed_ = false;
     bool rootFiles_ = false;
     std::map<Key, StartHandle> known_;
-    QString failure_;
+    std::optional<core::Error> failure_;
     bool predicting_ = false;
     bool predictingAll_ = false;
     quint64 round_ = 0; // grows with the files: what was predicted for older ones is dropped
