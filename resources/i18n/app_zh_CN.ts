@@ -33707,6 +33707,34 @@
         <source>it has more than %1 values</source>
         <translation>其中的值超过 %1 个</translation>
     </message>
+    <message numerus="yes">
+        <source>%n records in %1 can be restored from the added copy.</source>
+        <translation>
+            <numerusform>%1 中的 %n 条消息可以从已添加的拷贝恢复。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>About %n records in %1 can be restored from the added copy.</source>
+        <translation>
+            <numerusform>%1 中约 %n 条消息可以从已添加的拷贝恢复。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Restore the records from the added copy.</source>
+        <translation>从已添加的拷贝恢复这些消息。</translation>
+    </message>
+    <message>
+        <source>Restore what the added copy has, and accept the loss of the rest.</source>
+        <translation>恢复已添加的拷贝中有的消息，并接受其余消息的丢失。</translation>
+    </message>
+    <message>
+        <source>restoring what the added copy has</source>
+        <translation>恢复已添加的拷贝中有的消息</translation>
+    </message>
+    <message>
+        <source>First bring the copy to this host, outside the log directories: %1.</source>
+        <translation>请先把拷贝放到这台主机上日志目录之外的位置：%1。</translation>
+    </message>
 </context>
 <context>
     <name>ui::AbsenceCover</name>
@@ -40379,8 +40407,8 @@ Uses Qt %1.</source>
         </translation>
     </message>
     <message>
-        <source>The report does not count on the copies that you added to a plan.</source>
-        <translation>报告不会计入你添加到方案中的拷贝。</translation>
+        <source>The command line writes the report without the copies that you added.</source>
+        <translation>命令行生成的报告不计入你添加的拷贝。</translation>
     </message>
 </context>
 <context>

@@ -5,6 +5,7 @@
 #include "core/diagnosis/check_case/replica_part.h"
 #include "ui/document/document.h"
 #include "ui/document/jobs.h"
+#include "ui/document/kept_work.h"
 
 namespace ui {
 
@@ -37,6 +38,7 @@ void CaseCheck::start()
 {
     pass_ = {document_.subject(), core::AssessOptions(), std::make_shared<CheckInbox>()};
     pass_.options.cache = document_.checkCache();
+    pass_.options.copies = KeptWork::of(document_).copies();
     given_ = document_.given();
 
     state_ = CheckState::Reading;
@@ -89,7 +91,7 @@ void CaseCheck::endReading(const core::Result<SharedAssessment>& result)
         takeNews();
     }
     if (result) {
-        assessment_ = result.value();
+        pass_.found = assessment_ = result.value();
         advise();
     } else {
         error_ = result.error();
@@ -98,21 +100,30 @@ void CaseCheck::endReading(const core::Result<SharedAssessment>& result)
     emit readingEnded();
 }
 
+void CaseCheck::followCopies()
+{
+    if (pass_.takeCopies(KeptWork::of(document_).copies())) {
+        advise();
+    }
+}
+
 void CaseCheck::advise()
 {
     state_ = CheckState::Advising;
-    const auto adopt = [this, inbox = pass_.inbox](const core::Result<SharedAssessment>& result) {
-        if (inbox != pass_.inbox) {
+    const auto adopt = [this, inbox = pass_.inbox,
+                        copies = pass_.options.copies](const core::Result<SharedAssessment>& result) {
+        if (inbox != pass_.inbox || copies != pass_.options.copies) {
             return;
         }
         state_ = CheckState::Ended;
+        pass_.releaseNeedlessFindings();
         if (result) {
             assessment_ = result.value();
         }
         emit advised();
     };
     Jobs::of(document_).run<SharedAssessment>(this, slotOfCaseCheck(), titleOfAdvising(*assessment_),
-                                              std::bind_front(adviseAfter, pass_, assessment_), adopt);
+                                              std::bind_front(adviseAfter, pass_), adopt);
 }
 
 void CaseCheck::forget()
@@ -159,7 +170,7 @@ SharedAssessment CaseCheck::partOfOpenReplica() const
     if (share == nullptr) {
         return nullptr;
     }
-    return std::make_shared<const core::Assessment>(
+    return std::make_shared<const ShownAssessment>(
         core::partOfReplica(*pass_.subject, *assessment_, open->dir, *share));
 }
 

@@ -26,6 +26,8 @@ public:
     /// The case could not even be opened.
     void fail(const core::Error& error) { endReading(error); }
     void forget();
+    /// Makes the steps again if the user has added or removed a copy.
+    void followCopies();
 
     CheckState state() const { return state_; }
     /// It runs or ran with what the user has chosen now.

@@ -7,11 +7,10 @@
 
 #include "core/diagnosis/check_case/replica_part.h"
 #include "ui/document/scope.h"
+#include "ui/document/shown_assessment.h"
 #include "ui/widgets/tints.h"
 
 namespace ui {
-
-using SharedAssessment = std::shared_ptr<const core::Assessment>;
 
 struct ReplicaStatus {
     std::optional<Look> look = {}; // nothing until it is checked; Info: not all of it could be read

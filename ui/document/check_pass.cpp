@@ -1,5 +1,7 @@
 #include "ui/document/check_pass.h"
 
+#include "core/diagnosis/answer_types/repair_command.h"
+#include "core/diagnosis/answer_types/step_role.h"
 #include "core/diagnosis/check_case/case_progress.h"
 #include "core/io/path.h"
 #include "core/remedy/steps/advise.h"
@@ -17,8 +19,8 @@ core::Result<SharedAssessment> sharedUnlessStopped(core::Assessment assessment, 
         return core::Error{core::Errc::Cancelled, "stopped"};
     }
     // Any widget may be its last owner.
-    return SharedAssessment(new core::Assessment(std::move(assessment)), [](const core::Assessment* last) {
-        freeLater(std::unique_ptr<const core::Assessment>(last), last->findings.size());
+    return SharedAssessment(new ShownAssessment(std::move(assessment)), [](const ShownAssessment* last) {
+        freeLater(std::unique_ptr<const ShownAssessment>(last), last->findings.size());
     });
 }
 
@@ -51,6 +53,18 @@ void dropRequestsOfRepairs(core::Assessment& assessment)
     }
 }
 
+/// A plan takes the added copies of its own partitions (kept_copies.h), and a step has those of the whole case.
+void dropCopiesOfRequests(std::vector<core::Step>& steps)
+{
+    for (core::Step& step : steps) {
+        if (step.repair != nullptr && step.role == core::StepRole::UsesAddedCopies) {
+            core::RepairRequest request = *step.repair;
+            request.replicas.clear();
+            step.repair = std::make_shared<const core::RepairRequest>(std::move(request));
+        }
+    }
+}
+
 } // namespace
 
 core::Result<SharedAssessment> finishReading(const CheckPass& pass, core::Assessment found,
@@ -59,10 +73,23 @@ core::Result<SharedAssessment> finishReading(const CheckPass& pass, core::Assess
     return sharedUnlessStopped(withEntriesPlaced(std::move(found), *pass.subject, context.withoutProgress()), context);
 }
 
-core::Result<SharedAssessment> adviseAfter(const CheckPass& pass, const SharedAssessment& found,
-                                           const core::RunContext& context)
+bool CheckPass::takeCopies(core::CopyPaths copies)
 {
-    core::Assessment advised = *found;
+    const bool areOthers = copies != options.copies;
+    options.copies = std::move(copies);
+    return areOthers && found != nullptr;
+}
+
+void CheckPass::releaseNeedlessFindings()
+{
+    if (found != nullptr && found->verdict.affected().partitions.empty()) {
+        found.reset();
+    }
+}
+
+core::Result<SharedAssessment> adviseAfter(const CheckPass& pass, const core::RunContext& context)
+{
+    core::Assessment advised = static_cast<const core::Assessment&>(*pass.found);
     core::AssessOptions options = pass.options;
     options.stepsFor = core::StepsFor::OriginOfArchives;
 
@@ -73,6 +100,10 @@ core::Result<SharedAssessment> adviseAfter(const CheckPass& pass, const SharedAs
     core::concludeAssessment(*pass.subject, options, advised, progress.context());
     if (advised.stepsAreForOrigin) {
         dropRequestsOfRepairs(advised);
+    }
+    dropCopiesOfRequests(advised.steps);
+    for (core::CaseIncident& incident : advised.incidents) {
+        dropCopiesOfRequests(incident.steps);
     }
     return sharedUnlessStopped(std::move(advised), context);
 }

@@ -15,6 +15,12 @@ struct CheckPass {
     std::shared_ptr<const core::Case> subject = {};
     core::AssessOptions options = {};
     std::shared_ptr<CheckInbox> inbox = {}; // also tells this run from an earlier one
+    SharedAssessment found = {};            // without steps. It stays for as long as a copy could change those.
+
+    /// Returns whether the steps must be made again.
+    bool takeCopies(core::CopyPaths copies);
+    /// Call it when the steps are made.
+    void releaseNeedlessFindings();
 };
 
 inline constexpr int kInboxIntervalMs = 100;
@@ -22,9 +28,8 @@ inline constexpr int kInboxIntervalMs = 100;
 /// Prepares what a pass has found for the window. It reads files, and fails if the pass was stopped.
 core::Result<SharedAssessment> finishReading(const CheckPass& pass, core::Assessment found,
                                              const core::RunContext& context);
-/// Returns `found` with its steps. It reads files.
-core::Result<SharedAssessment> adviseAfter(const CheckPass& pass, const SharedAssessment& found,
-                                           const core::RunContext& context);
+/// Returns what the pass has found, with its steps. It reads files.
+core::Result<SharedAssessment> adviseAfter(const CheckPass& pass, const core::RunContext& context);
 QString titleOfAdvising(const core::Assessment& found);
 
 } // namespace ui

@@ -2,6 +2,7 @@
 
 #include "ui/document/case_check.h"
 #include "ui/document/document.h"
+#include "ui/document/kept_work.h"
 #include "ui/document/replica_check.h"
 
 namespace ui {
@@ -20,6 +21,9 @@ Checks::Checks(Document& document)
     connect(&document.starts(), &Starts::predicted, this, &Checks::refreshVerdict);
     connect(&document.starts(), &Starts::contextChanged, this, &Checks::checkCaseIfDue);
 
+    connect(&KeptWork::of(document), &KeptWork::changed, caseCheck_, &CaseCheck::followCopies);
+    connect(&KeptWork::of(document), &KeptWork::changed, replicaCheck_, &ReplicaCheck::followCopies);
+
     connect(caseCheck_, &CaseCheck::replicasChecked, this, &Checks::replicasChecked);
     connect(caseCheck_, &CaseCheck::worstChanged, this, &Checks::refreshVerdict);
     connect(caseCheck_, &CaseCheck::readingEnded, this, &Checks::publish);
@@ -33,7 +37,12 @@ Checks::Checks(Document& document)
     connect(replicaCheck_, &ReplicaCheck::passStarted, this, [this] { document_.setStage(Document::Stage::Checking); });
     connect(replicaCheck_, &ReplicaCheck::advanced, this, &Checks::scanAdvanced);
     connect(replicaCheck_, &ReplicaCheck::findingsChanged, this, [this] {
-        refreshVerdict();
+        // These findings come with their verdict, which is announced when the pass or its steps have ended.
+        if (const SharedAssessment ended = replicaCheck_->assessment()) {
+            verdict_ = ended->verdict;
+        } else {
+            refreshVerdict();
+        }
         emit findingsChanged();
     });
     connect(replicaCheck_, &ReplicaCheck::readingEnded, this, [this] {

@@ -6,6 +6,7 @@
 
 #include "ui/document/demo.h"
 #include "ui/document/document.h"
+#include "ui/document/names.h"
 #include "ui/document/work_store.h"
 #include "ui/jobs/gui_thread.h"
 
@@ -60,6 +61,17 @@ void KeptWork::edit(const WorkEdit& change)
         earlyEdits_.push_back(change);
     }
     emit changed();
+}
+
+core::CopyPaths KeptWork::copies() const
+{
+    core::CopyPaths all;
+    for (const auto& [partition, paths] : work_.copies.asKeyValueRange()) {
+        for (const QString& path : paths) {
+            all[encodedName(partition)].push_back(encodedName(path));
+        }
+    }
+    return all;
 }
 
 QString KeptWork::storedKey() const

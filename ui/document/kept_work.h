@@ -6,6 +6,7 @@
 
 #include <vector>
 
+#include "core/diagnosis/incidents/assessment.h"
 #include "ui/document/case_work.h"
 #include "ui/document/recalled_work.h"
 
@@ -23,6 +24,9 @@ public:
     const CaseWork& get() const { return work_; }
     /// An edit before the work is recalled, such as an option of the program, takes precedence over it.
     void edit(const WorkEdit& change);
+
+    /// As the check and the report take them.
+    core::CopyPaths copies() const;
 
     bool isRecalled() const { return isRecalled_; }
     /// For forgetStoredWork(). Empty while nothing is stored.

@@ -11,6 +11,7 @@
 #include "core/remedy/steps/case_fixes.h"
 #include "ui/document/document.h"
 #include "ui/document/jobs.h"
+#include "ui/document/kept_work.h"
 
 namespace ui {
 
@@ -82,6 +83,7 @@ void ReplicaCheck::start()
     clock_.start();
     pass_ = {document_.subject(), core::AssessOptions(), std::make_shared<CheckInbox>()};
     pass_.options.cache = document_.checkCache();
+    pass_.options.copies = KeptWork::of(document_).copies();
     unread_ = firstPlaceIn(*document_.partition());
     pass_.inbox->unread = unread_;
 
@@ -152,27 +154,37 @@ void ReplicaCheck::endPass(const core::Result<SharedAssessment>& result)
     error_ = result ? std::nullopt : std::optional(result.error());
     state_ = CheckState::Ended;
     if (result && !isPartOfCase_) {
+        pass_.found = assessment_;
         advise();
     }
     emit advanced();
     emit readingEnded();
 }
 
+void ReplicaCheck::followCopies()
+{
+    if (pass_.takeCopies(KeptWork::of(document_).copies())) {
+        advise();
+    }
+}
+
 void ReplicaCheck::advise()
 {
     state_ = CheckState::Advising;
-    const auto adopt = [this, inbox = pass_.inbox](const core::Result<SharedAssessment>& result) {
-        if (inbox != pass_.inbox) {
+    const auto adopt = [this, inbox = pass_.inbox,
+                        copies = pass_.options.copies](const core::Result<SharedAssessment>& result) {
+        if (inbox != pass_.inbox || copies != pass_.options.copies) {
             return;
         }
         state_ = CheckState::Ended;
+        pass_.releaseNeedlessFindings();
         if (result) {
             takeAdvice(result.value());
         }
         emit advised();
     };
     Jobs::of(document_).run<SharedAssessment>(this, QStringLiteral("check"), titleOfAdvising(*assessment_),
-                                              std::bind_front(adviseAfter, pass_, assessment_), adopt);
+                                              std::bind_front(adviseAfter, pass_), adopt);
 }
 
 void ReplicaCheck::takeAdvice(const SharedAssessment& withSteps)

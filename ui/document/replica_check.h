@@ -30,6 +30,8 @@ public:
     /// Ignores whatever its jobs still deliver. The findings stay on show until forget().
     void abandon();
     void forget();
+    /// Makes the steps again if the user has added or removed a copy.
+    void followCopies();
 
     CheckState state() const { return state_; }
     bool isPartOfCase() const { return isPartOfCase_; }

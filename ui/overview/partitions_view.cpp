@@ -8,7 +8,6 @@
 
 #include <algorithm>
 
-#include "core/remedy/repair/planner/offered_repairs.h"
 #include "core/report/inventory/inventory_report.h"
 #include "core/storage/open/open_input.h"
 #include "ui/analysis/sheet_export.h"
@@ -507,11 +506,7 @@ bool PartitionsView::canPlan() const
 {
     const Document& document = context_.document;
     const SharedAssessment result = context_.checks.assessment();
-    if (std::exchange(repairsOf_, result).lock() != result) { // each move of the focus asks, and it takes all findings
-        hasRepairs_ = result != nullptr && (!core::repairSteps(*result, core::isProblem).empty() ||
-                                            !core::partitionsNeedingReplica(*result).empty());
-    }
-    const bool anyProblem = result != nullptr && hasRepairs_;
+    const bool anyProblem = result != nullptr && result->offersPlan;
     return document.isOnDisk() && (!dirsToPlan().empty() || (document.scope() == Scope{} && anyProblem));
 }
 

@@ -79,8 +79,6 @@ private:
     std::optional<CaseReplica> cameFrom_; // the replica that was open last, whose row becomes current
     std::shared_ptr<const CaseMap> listed_;
     std::weak_ptr<const core::Assessment> shown_;
-    mutable std::weak_ptr<const core::Assessment> repairsOf_;
-    mutable bool hasRepairs_ = false;
     bool hadChosenSeveral_ = false;
     bool isListingSegments_ = false;
 };

@@ -1,22 +1,21 @@
 #include "ui/plan/kept_copies.h"
 
 #include <algorithm>
+#include <set>
 
 #include "core/io/path.h"
 #include "core/remedy/repair/planner/offered_repairs.h"
-#include "core/report/plan/plan_summary.h"
 #include "ui/document/change_work.h"
 #include "ui/document/kept_work.h"
 #include "ui/document/names.h"
 
 namespace ui {
 
-void keepCopies(const Document& document, std::span<const core::RepairPlan> plans,
-                const std::vector<std::string>& copies)
+void keepCopies(const Document& document, const core::PlanSummary& plan, const std::vector<std::string>& copies)
 {
     std::set<std::string> restored;
-    for (const core::RepairPlan& plan : plans) {
-        restored.merge(core::dirsWithChangedRecords(plan));
+    for (const core::CopiedBatches& batches : plan.copies) {
+        restored.insert(batches.partition);
     }
 
     QMap<QString, QStringList> kept;

@@ -9,16 +9,15 @@
 #include <string>
 #include <vector>
 
-#include "core/change/plan.h"
 #include "core/diagnosis/incidents/assessment.h"
+#include "core/report/plan/plan_summary.h"
 
 namespace ui {
 
 class Document;
 
-/// `plans` were made with `copies`, and accept no loss.
-void keepCopies(const Document& document, std::span<const core::RepairPlan> plans,
-                const std::vector<std::string>& copies);
+/// The plan was made with `copies`.
+void keepCopies(const Document& document, const core::PlanSummary& plan, const std::vector<std::string>& copies);
 
 void forgetRemovedCopies(const Document& document, const std::vector<std::string>& before,
                          const std::vector<std::string>& now);

@@ -5,7 +5,6 @@
 #include <QDropEvent>
 #include <QLineEdit>
 #include <QMenu>
-#include <QMimeData>
 #include <QProgressBar>
 
 #include "core/diagnosis/replicas/replica_phrases.h"
@@ -25,6 +24,7 @@
 #include "ui/plan/plan_topic_id.h"
 #include "ui/records/record_actions.h"
 #include "ui/records/step_export.h"
+#include "ui/widgets/dragged_paths.h"
 #include "ui/widgets/error_words.h"
 #include "ui/widgets/item_menu.h"
 #include "ui/widgets/widgets.h"
@@ -35,17 +35,6 @@ namespace ui {
 namespace {
 
 constexpr int kRecheckMs = 1000; // a broker may start, files may change
-
-QStringList droppedFiles(const QDropEvent& drop)
-{
-    QStringList files;
-    for (const QUrl& url : drop.mimeData()->urls()) {
-        if (url.isLocalFile()) {
-            files.push_back(QDir::cleanPath(url.toLocalFile()));
-        }
-    }
-    return files;
-}
 
 } // namespace
 
@@ -83,7 +72,9 @@ PlanView::PlanView(const ViewContext& context, QWidget* parent)
     connectActions();
     startAnew();
     onEvent(this, {QEvent::LanguageChange}, [this] {
-        if (state() == State::Failed && plan() == nullptr) { // the reason is kept in words
+        if (failureOfChange_) {
+            wordFailureOfChange();
+        } else if (state() == State::Failed) { // the reason is kept in words
             makePlan();
         }
     });
@@ -385,14 +376,14 @@ void PlanView::dragEnterEvent(QDragEnterEvent* event)
 {
     const bool takesCopies = isStaged(way()) && (state() == State::Ready || state() == State::Planning);
     event->setDropAction(Qt::LinkAction); // whatever is dropped stays where it is
-    event->setAccepted(takesCopies && !droppedFiles(*event).isEmpty());
+    event->setAccepted(takesCopies && !draggedPaths(*event).isEmpty());
 }
 
 void PlanView::dropEvent(QDropEvent* event)
 {
     event->setDropAction(Qt::LinkAction);
     event->accept();
-    addCopies(droppedFiles(*event));
+    addCopies(draggedPaths(*event));
 }
 
 void PlanView::exportLostRecords()
@@ -481,6 +472,7 @@ void PlanView::execute()
         steps.setPlan(facts_.planned.plan);
     }
     facts_.failure.clear();
+    failureOfChange_.reset();
     job_ = nullptr;
     focusFiles(); // or the focus would pass from the button to Stop
     setState(State::Executing);
@@ -502,13 +494,19 @@ void PlanView::execute()
         });
 }
 
+void PlanView::wordFailureOfChange()
+{
+    facts_.failure =
+        (change_ ? tr("Stopped: %1.") : tr("Nothing was changed: %1.")).arg(reasonText(failureOfChange_.value()));
+}
+
 void PlanView::takeExecuted(const ExecutedRepair& executed)
 {
     change_ = executed.change;
     journals_ = executed.journals;
     if (executed.failure) {
-        facts_.failure =
-            (change_ ? tr("Stopped: %1.") : tr("Nothing was changed: %1.")).arg(reasonText(*executed.failure));
+        failureOfChange_ = executed.failure;
+        wordFailureOfChange();
         setState(change_ ? State::Failed : State::Ready);
         checkNow();
         return;

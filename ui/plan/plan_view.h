@@ -66,6 +66,7 @@ private:
     void leave();
     void execute();
     void takeExecuted(const ExecutedRepair& executed);
+    void wordFailureOfChange();
 
     // plan_view_plans.cpp: what is asked for, and how it is planned.
     void startAnew();
@@ -77,6 +78,7 @@ private:
     core::RepairRequest chosenRequest() const;
     void setCopies(std::vector<std::string> paths);
     void recallCopies();
+    bool isLossAdvised() const;
     void setAcceptsLoss(bool accepts);
     std::string knownTopicId(const core::RepairRequest& request) const;
     void setRepaired(const std::string& partition, bool isRepaired);
@@ -111,6 +113,7 @@ private:
     unsigned round_ = 0;   // of planning; the result of an earlier one is dropped
     bool isComparingStep_ = false;
     std::optional<core::ChangeRecord> change_;
+    std::optional<core::Error> failureOfChange_;
     std::vector<std::string> journals_; // of the plans that were carried out
     QPointer<JobHandle> job_;           // the one that writes
     QTimer recheck_;

@@ -2,6 +2,7 @@
 // files makes a new plan, so the one that runs is always the one that is shown.
 
 #include "core/diagnosis/answer/lead.h"
+#include "core/diagnosis/answer_types/step_role.h"
 #include "core/io/spool.h"
 #include "core/remedy/repair/planner/case_repair.h"
 #include "core/remedy/repair/planner/offered_repairs.h"
@@ -173,8 +174,17 @@ void PlanView::recallCopies()
                (planned.empty() || planned.contains(core::lastName(finding.partition())));
     });
     if (!copies_.empty()) {
-        acceptsLoss_ = false;
+        acceptsLoss_ = isLossAdvised();
     }
+}
+
+/// A step without the copies says nothing about a plan that has them, and the other way round.
+bool PlanView::isLossAdvised() const
+{
+    return std::ranges::any_of(advisedSteps(), [this](const core::Step* step) {
+        const bool usesCopies = step->role == core::StepRole::UsesAddedCopies;
+        return step->repair->acceptLoss && usesCopies == !copies_.empty();
+    });
 }
 
 void PlanView::setAcceptsLoss(bool accepts)
@@ -229,7 +239,7 @@ void PlanView::showTable()
     const SharedAssessment checked = context_.checks.assessment();
     std::vector<core::LossRow> rows;
     if (checked != nullptr && context_.document.isLogDir() && !asked_ && aim_.empty() && isStaged(way())) {
-        rows = core::leadOf(*checked).table.rows;
+        rows = checked->lead.table.rows;
     }
 
     // Only a partition with a problem of its own can be asked for.
@@ -318,6 +328,7 @@ void PlanView::makePlan()
     ++round_;
     facts_ = {.request = asked_.value_or(core::RepairRequest{.verb = core::RepairRequest::Verb::Findings})};
     change_.reset();
+    failureOfChange_.reset();
     waiting_ = false;
     page_->files().steps().setPlan(nullptr);
     page_->strips().setPlaces({});
@@ -350,9 +361,7 @@ void PlanView::makePlan()
         recallCopies();
     }
     facts_.request = chosenRequest();
-    facts_.isLossAdvised =
-        copies_.empty() && // the check has not seen them
-        std::ranges::any_of(advisedSteps(), [](const core::Step* step) { return step->repair->acceptLoss; });
+    facts_.isLossAdvised = isLossAdvised();
     setState(State::Planning);
     focusFiles();
     core::Spool::offerFolder(facts_.backupRoot);
@@ -375,8 +384,8 @@ void PlanView::takePlan(const core::Result<PlannedRepair>& result)
         return;
     }
     facts_.planned = result.value();
-    if (!copies_.empty() && !way().acceptLoss) {
-        keepCopies(context_.document, facts_.planned.plans(), copies_);
+    if (!copies_.empty()) {
+        keepCopies(context_.document, *facts_.planned.summary, copies_);
     }
     facts_.state = State::Ready;
     page_->files().steps().setPlan(facts_.planned.plan,

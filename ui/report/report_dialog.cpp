@@ -400,11 +400,6 @@ QString ReportDialog::warningAbout(const ReportRequest& wanted) const
     } else if (wanted.payloads) {
         sentences << tr("The report includes record data around each finding.");
     }
-
-    const QMap<QString, QStringList>& copies = KeptWork::of(document_).get().copies;
-    if (!std::ranges::all_of(copies, &QStringList::isEmpty)) {
-        sentences << tr("The report does not count on the copies that you added to a plan.");
-    }
     return paragraphOf(sentences);
 }
 
@@ -444,6 +439,8 @@ void ReportDialog::refresh()
                    ? tr("The command line writes HTML, Markdown and JSON, but not PDF.")
                    : tr("The command line reports on a whole archive, but not on a part of it.");
         note_->setText(note);
+    } else if (note_->text().isEmpty() && !KeptWork::of(document_).copies().empty()) {
+        note_->setText(tr("The command line writes the report without the copies that you added."));
     } else if (note_->text().isEmpty() && !pins_->cards().empty()) {
         note_->setText(tr("The command line writes the report without your figures."));
     } else if (note_->text().isEmpty() && !wanted.zone.isUtc() && zone_->isEnabled()) {

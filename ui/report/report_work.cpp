@@ -13,6 +13,7 @@
 #include "core/report/ticket/report_page.h"
 #include "ui/document/checks.h"
 #include "ui/document/document.h"
+#include "ui/document/kept_work.h"
 #include "ui/document/names.h"
 #include "ui/document/pins.h"
 #include "ui/report/report_pdf.h"
@@ -203,6 +204,7 @@ ReportSource reportSourceOf(Document& document, const ReportRequest& request)
 {
     core::ReportOptions options;
     options.check.cache = document.checkCache();
+    options.check.copies = KeptWork::of(document).copies();
     options.payload = request.payloads ? core::PayloadForm::Text : core::PayloadForm::Hidden;
     options.length = request.length;
     options.ticket = request.ticket.toStdString();

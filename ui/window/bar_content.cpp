@@ -146,22 +146,6 @@ void leadWith(const core::CaseIncident& problem, BarContent& bar)
     leadWith(core::Headline{core::phraseOf(problem.title), core::labelOf(problem.first)}, bar);
 }
 
-/// The end of a check renews the bar several times, and the lead of thousands of lost ranges takes half a frame.
-const core::Lead& leadInView(const Document& document, const SharedAssessment& result)
-{
-    static std::weak_ptr<const core::Assessment> assessment;
-    static Scope scope;
-    static core::Lead lead;
-
-    const Scope shown = document.isLogDir() ? document.scope() : Scope{};
-    if (assessment.lock() != result || scope != shown) {
-        assessment = result;
-        scope = shown;
-        lead = core::leadOf(*result, document.caseMap().findingsIn(*result, scope));
-    }
-    return lead;
-}
-
 void chooseHeadline(Document& document, const core::Brief& brief, const BarPlace& place, BarContent& bar)
 {
     const SharedAssessment result = Checks::of(document).assessment();
@@ -169,7 +153,11 @@ void chooseHeadline(Document& document, const core::Brief& brief, const BarPlace
         return;
     }
     const std::vector<const core::CaseIncident*> inView = incidentsInView(document, *result);
-    const core::Lead& lead = leadInView(document, result);
+    const bool showsPartOfCase = document.isLogDir() && document.scope() != Scope{};
+    const core::Lead ofPart = showsPartOfCase
+                                  ? core::leadOf(*result, document.caseMap().findingsIn(*result, document.scope()))
+                                  : core::Lead();
+    const core::Lead& lead = showsPartOfCase ? ofPart : result->lead;
     const bool showsAllReplicas = place.page == u"replicas" && document.partition() != nullptr;
     const core::CaseIncident* const ofAnother = showsAllReplicas ? problemOfAnyReplica(document) : nullptr;
 

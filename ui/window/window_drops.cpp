@@ -1,15 +1,14 @@
 #include "ui/window/window_drops.h"
 
 #include <QApplication>
-#include <QDir>
 #include <QDropEvent>
 #include <QMessageBox>
-#include <QMimeData>
 #include <QPushButton>
 
 #include <algorithm>
 
 #include "ui/saved_case/saved_case_file.h"
+#include "ui/widgets/dragged_paths.h"
 #include "ui/widgets/words.h"
 #include "ui/window/main_window.h"
 #include "ui/window/start_page.h"
@@ -17,17 +16,6 @@
 namespace ui {
 
 namespace {
-
-QStringList draggedPaths(const QDropEvent& drag)
-{
-    QStringList paths;
-    for (const QUrl& url : drag.mimeData()->urls()) {
-        if (url.isLocalFile()) {
-            paths.push_back(QDir::cleanPath(url.toLocalFile()));
-        }
-    }
-    return paths;
-}
 
 /// One name a line.
 QString listOfDropped(const QStringList& paths)

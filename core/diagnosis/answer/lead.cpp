@@ -1,6 +1,7 @@
 // The headline is the title of the first problem, unless that would leave out records that other problems cost:
 //   - A hold, an outage or the question about a copy still leads, since it says what to do next. The total follows it.
 //   - Otherwise the total takes its place.
+// No title knows of the copies that the user has added, so with those the total leads too.
 
 #include "core/diagnosis/answer/lead.h"
 
@@ -9,6 +10,7 @@
 
 #include "core/base/paragraph.h"
 #include "core/diagnosis/answer_types/loss_words.h"
+#include "core/diagnosis/answer_types/step_role.h"
 #include "core/diagnosis/headlines/problem_words.h"
 #include "core/diagnosis/headlines/source_question.h"
 
@@ -16,21 +18,37 @@ namespace core {
 
 namespace {
 
-Text placeOfLostRecords(const LossTable& table)
+/// Names the partitions that have records in this column.
+Text placeOfRecords(const LossTable& table, RecordCount LossRow::*column)
 {
-    const auto losesRecords = [](const LossRow& row) { return row.lost.count() > 0; };
-    const std::int64_t partitions = std::ranges::count_if(table.rows, losesRecords);
+    const auto hasRecords = [column](const LossRow& row) { return (row.*column).count() > 0; };
+    const std::int64_t partitions = std::ranges::count_if(table.rows, hasRecords);
     if (partitions == 1) {
-        return sentence("%1", {arg::path(std::ranges::find_if(table.rows, losesRecords)->partition)});
+        return sentence("%1", {arg::path(std::ranges::find_if(table.rows, hasRecords)->partition)});
     }
     return {{TR_N("%n partitions"), "%n partition"}, {}, partitions};
+}
+
+/// Empty if no added copy restores a record.
+Text restoredSentence(const LossTable& table)
+{
+    const RecordCount& records = table.total.inCopies;
+    if (records.count() == 0) {
+        return {};
+    }
+    return {records.isExact() ? Sentence{TR_N("%n records in %1 can be restored from the added copy."),
+                                         "%n record in %1 can be restored from the added copy."}
+                              : Sentence{TR_N("About %n records in %1 can be restored from the added copy."),
+                                         "About %n record in %1 can be restored from the added copy."},
+            {arg::text(placeOfRecords(table, &LossRow::inCopies))},
+            records.count()};
 }
 
 /// "5,004 records in 4 partitions are lost unless you have a copy." Some must be lost.
 Text totalLossSentence(const LossTable& table)
 {
     const RecordCount& lost = table.total.lost;
-    const TextArg place = arg::text(placeOfLostRecords(table));
+    const TextArg place = arg::text(placeOfRecords(table, &LossRow::lost));
     if (lost.isExact()) {
         return {{TR_N("%n records in %1 are lost unless you have a copy."),
                  "%n record in %1 is lost unless you have a copy."},
@@ -97,18 +115,25 @@ public:
     {
         const bool mustLead =
             label_.harm == ProblemHarm::ImminentLoss || label_.harm == ProblemHarm::Outage || first_.asksForSource();
+        const bool usesCopies = std::ranges::count(assessment_.steps, StepRole::UsesAddedCopies, &Step::role) > 0;
+        const Text restored = usesCopies ? restoredSentence(table_) : Text();
         if (mustLead) {
-            return {withTotalsOfOthers(), label_, colour_};
+            const Phrase words = withTotalsOfOthers();
+            return {{words.lead, followedBy(words.rest, restored)}, label_, colour_};
         }
-        if (!hasLossOfOthers() && !leavesOutDestroyedEnd()) {
+        if (restored.empty() && !hasLossOfOthers() && !leavesOutDestroyedEnd()) {
             return {phraseOf(first_.title), label_, colour_};
+        }
+        if (table_.total.lost.count() == 0 && !restored.empty()) {
+            return {{restored}, label_, colour_, /*isTotal=*/true};
         }
 
         const Text crash = table_.total.lost.isOpen()
                                ? sentence(TR("Any partition that was being written can have lost its end."))
                                : Text();
         const ProblemLabel label = labelOfTotal();
-        return {{totalLossSentence(table_), crash}, label, std::min(colour_, label.severity), /*isTotal=*/true};
+        const Text rest = followedBy(crash, restored);
+        return {{totalLossSentence(table_), rest}, label, std::min(colour_, label.severity), /*isTotal=*/true};
     }
 
 private:

@@ -22,6 +22,15 @@ bool isInLostColumn(const AffectedEntry& entry)
     return isMissing && !endsIntact(entry.after);
 }
 
+bool isRestoredFromCopy(const AffectedEntry& entry)
+{
+    // The copy also proves that a suspected gap, or an end that a crash has destroyed, had records.
+    const bool wereInDoubt = isInFigure(entry, LossFigure::Suspected) || isInFigure(entry, LossFigure::Destroyed);
+    const bool wereLacking =
+        isInFigure(entry, LossFigure::GoneOrCorrupt) || (wereInDoubt && entry.after != StateAfter::Refetched);
+    return wereLacking && endsIntact(entry.after);
+}
+
 bool isInRiskColumn(const AffectedEntry& entry)
 {
     switch (entry.state) {
@@ -33,8 +42,8 @@ bool isInRiskColumn(const AffectedEntry& entry)
     case RecordState::Misindexed:
     case RecordState::Intact: // but the steps remove them
         return true;
-    default: // a copy that was added to a plan can restore them
-        return isInFigure(entry, LossFigure::GoneOrCorrupt) && endsIntact(entry.after);
+    default:
+        return isRestoredFromCopy(entry);
     }
 }
 
@@ -297,6 +306,7 @@ void LossRow::add(const LossRow& other)
 {
     lost += other.lost;
     atRisk += other.atRisk;
+    inCopies += other.inCopies;
     exportable += std::min(other.exportable, INT64_MAX - exportable);
 }
 
@@ -344,6 +354,7 @@ LossRow recordsOfRow(const AffectedPartition& partition)
         }
         if (!isInLostColumn(entry)) {
             row.atRisk += entry.records();
+            row.inCopies += isRestoredFromCopy(entry) ? entry.records() : RecordCount();
             savesAllAtRisk = savesAllAtRisk && endsIntact(entry.after);
             leavesSomeAtRisk = leavesSomeAtRisk || outcomeOfEntry(entry) == RowOutcome::StillAtRisk;
             continue;

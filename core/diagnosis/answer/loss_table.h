@@ -35,8 +35,9 @@ struct LossRow {
     ProblemLabel label = {};
     Text happened = {}; // a few words
 
-    RecordCount lost = {};   // consumers do not get them, and no given copy has them
-    RecordCount atRisk = {}; // intact ones that a start or a wrong index can cost, and those that a copy can restore
+    RecordCount lost = {};     // consumers do not get them, and no given copy has them
+    RecordCount atRisk = {};   // intact ones that a start or a wrong index can cost, and those that a copy can restore
+    RecordCount inCopies = {}; // of `atRisk`: no replica has them, but a copy does
     std::int64_t exportable = 0;  // of `lost`
     bool hasDestroyedEnd = false; // some of `lost` lay above the high watermark at a crash
     RowOutcome outcome = RowOutcome::Unknown;

@@ -14,6 +14,7 @@ enum class StepRole : std::uint8_t {
     OwnDecision,      // says what a start costs that is not safe, and leaves it to the user
     WithheldAdvice,   // stands for the advice that a hold has left to a later check
     OffersLoss,       // says how to accept a loss, without being the command that does it
+    UsesAddedCopies,  // a restore from AssessOptions::copies, whose command repairs nothing else
     Request,          // for the check on each host, whose report has the further steps
     AsksForCheck      // asks for a check in passing, without the command
 };

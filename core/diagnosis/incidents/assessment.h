@@ -28,6 +28,9 @@ enum class StepsFor : std::uint8_t {
     Origin             // whenever it is known
 };
 
+/// The backups that the user has added to the case, by the name of their partition.
+using CopyPaths = std::map<std::string, std::vector<std::string>>;
+
 struct AssessOptions {
     Depth depth = Depth::Decode;
     /// At Depth::Walk, the segments of a partition dir whose records are decoded all the same, as a repair needs it.
@@ -43,6 +46,7 @@ struct AssessOptions {
     const EarlierReading* earlier = nullptr; // of the same case before a repair
     bool showsKeys = true;                   // findings may quote a record's key
     StepsFor stepsFor = StepsFor::FilesAtHand;
+    CopyPaths copies = {}; // the steps restore from them first
     /// Set by a caller that has simulated the startup itself, and tells whether that leaves a partition unharmed. A
     /// glance then reads the other partitions, and so settles the startup.
     std::function<bool(std::size_t logDir, const std::string& dir)> loadsUnharmed = {};

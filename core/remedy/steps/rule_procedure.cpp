@@ -25,7 +25,8 @@ namespace core {
 namespace {
 
 /// Returns one candidate for each occurrence of each incident for which no rule bars a repair.
-std::vector<RepairCandidate> repairCandidatesOf(const CaseFacts& facts, const std::set<const Incident*>& unrecoverable)
+std::vector<RepairCandidate> repairCandidatesOf(const CaseFacts& facts, const AssessOptions& options,
+                                                const std::set<const Incident*>& unrecoverable)
 {
     const ChosenRepairs noRepairsYet;
     std::vector<RepairCandidate> candidates;
@@ -44,6 +45,8 @@ std::vector<RepairCandidate> repairCandidatesOf(const CaseFacts& facts, const st
                 // `mustLose` overrules `mayLose`. That is safe, because it is only set if every replica was read.
                 candidate.mayLose = !facts.factsOf(facts.finding(occurrence->fix)).isLossBarred();
                 candidate.mustLose = unrecoverable.contains(occurrence);
+            } else if (const Finding& fix = facts.finding(occurrence->fix); mayGainFromCopy(fix, options)) {
+                candidate.mayLose = facts.factsOf(fix).mayAcceptLoss();
             }
             candidates.push_back(std::move(candidate));
         }
@@ -55,7 +58,7 @@ ChosenRepairs chooseRepairs(const CaseFacts& facts, const AssessOptions& options
                             const std::set<const Incident*>& unrecoverable)
 {
     ChosenRepairs repairs = rehearseRepairs(facts.subject(), facts.assessment(), options,
-                                            repairCandidatesOf(facts, unrecoverable), facts.context());
+                                            repairCandidatesOf(facts, options, unrecoverable), facts.context());
     addAcceptanceOfMissingRecords(facts, repairs);
     addExportsBeforeRepairs(facts, repairs);
     return repairs;

@@ -15,6 +15,7 @@
 #include "core/case/log_lines/safe_quote.h"
 #include "core/case/server_log/quote_text.h"
 #include "core/io/path.h"
+#include "core/remedy/steps/procedure/repair_words.h"
 
 namespace core {
 
@@ -86,7 +87,7 @@ std::vector<LocalPath> fromCommonFolder(std::vector<std::string> data)
     return paths;
 }
 
-std::vector<LocalPath> localPathsOf(const Case& subject, const std::string& backupRoot)
+std::vector<LocalPath> localPathsOf(const Case& subject, const std::string& backupRoot, const CopyPaths& copies)
 {
     std::vector<std::string> data;
     for (const CaseLogDir& logDir : subject.logDirs()) {
@@ -114,6 +115,12 @@ std::vector<LocalPath> localPathsOf(const Case& subject, const std::string& back
     if (std::ranges::count(folder, '/') > 1) {
         paths.push_back({.whole = folder + '/', .shown = ""});
         paths.push_back({.whole = folder, .shown = "."});
+    }
+
+    for (const auto& [partition, ofPartition] : copies) {
+        for (const std::string& copy : ofPartition) {
+            paths.push_back({copy, shortNameOfCopy(copy)});
+        }
     }
 
     others.push_back(backupRoot);

@@ -1,7 +1,7 @@
 #pragma once
 // A report is forwarded, so it does not tell where its author keeps the files.
 
-#include "core/case/case.h"
+#include "core/diagnosis/incidents/assessment.h"
 #include "core/report/text/report_language.h"
 
 namespace core {
@@ -14,7 +14,7 @@ struct LocalPath {
 
 /// The data is named from the nearest folder that contains all of it, so that commands run there; it comes first.
 /// Logs, settings files and the backup folder keep their last name.
-std::vector<LocalPath> localPathsOf(const Case& subject, const std::string& backupRoot);
+std::vector<LocalPath> localPathsOf(const Case& subject, const std::string& backupRoot, const CopyPaths& copies);
 
 /// Names the absolute paths in `data` from the nearest folder that contains them all: "/a/b1/x" and "/a/b2" give "b1"
 /// and "b2". Empty if they have only the root in common.

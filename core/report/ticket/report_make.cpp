@@ -46,7 +46,7 @@ public:
         report_.pins = options_.pins;
         report_.hasLogs = !case_.evidence().logs.empty();
         report_.showsPaths = options_.showsPaths;
-        report_.localPaths = localPathsOf(case_, options_.backupRoot);
+        report_.localPaths = localPathsOf(case_, options_.backupRoot, options_.check.copies);
         report_.brokers = case_.brokers().size();
         RETURN_IF_ERROR(readPartitions());
         report_.isOfEmptyLogDir = report_.partitions.empty() &&

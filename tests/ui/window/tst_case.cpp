@@ -763,7 +763,8 @@ private Q_SLOTS:
         QCOMPARE(bench_->workspace().selection().current().dir, u"kafka-1/orders-1"_s);
         const QSignalSpy resets(&page->model(), &QAbstractItemModel::modelReset);
 
-        ui::DocumentProbe::setCaseAssessment(document, std::make_shared<const core::Assessment>(*checked));
+        ui::DocumentProbe::setCaseAssessment(
+            document, std::make_shared<const ui::ShownAssessment>(static_cast<const core::Assessment&>(*checked)));
         QTRY_VERIFY(document.findChildren<ui::JobHandle*>().isEmpty() && window().isLoaded());
         QCOMPARE(resets.isEmpty(), !corrupt);
         QTRY_COMPARE(page->table()->currentIndex().row(), 1);

@@ -58,12 +58,15 @@ public:
         OneDirectory // one log dir or partition dir; it repairs every finding that has a repair
     };
 
-    /// `original`, `context` and `events` must outlive this object. `assessment` is that of `original`.
+    /// `context` and `events` must outlive this object. `assessment` is that of `original`.
     CaseRepair(const Case& original, Assessment assessment, Scope scope, const RunContext& context,
                const RepairEvents& events);
 
     /// Works off a request on top of the earlier ones. After an error, this object must not be used any more.
     Status apply(const RepairRequest& request);
+    /// The same for a request with --replica and --partition, in a case that has no copies attached. Later requests see
+    /// what was restored, but not the copies. Refused if they restore nothing.
+    Status restoreFromCopies(const RepairRequest& request);
 
     /// The findings after the requests so far, with the names that they have in their log dirs.
     const std::vector<Finding>& findings() const { return findings_; }
@@ -81,6 +84,9 @@ public:
     bool repairedBatches() const { return restoredOrRemovedBatches_ || (changedLogFile_ && request_.acceptLoss); }
     /// The last request changed logs only by correcting them from their own files.
     bool onlyCorrectedLogs() const { return changedLogFile_ && !restoredOrRemovedBatches_; }
+
+    /// Whether a request so far has copied batches into this replica.
+    bool hasCopiedInto(const CaseDir& replica) const { return copiedInto_.contains(replica); }
 
     /// The first reason why a repair was left out in the partition `dir`, or in any if that is empty.
     std::optional<Error> refusal(const std::string& dir = {}) const;
@@ -163,6 +169,9 @@ private:
     LogDirWork& workOf(std::size_t logDir);
     Settings settingsOf(const CaseDir& dir) const;
 
+    // case_repair_copies.cpp attaches copies for the time of one request.
+    Status applyWithCopiesAttached(const RepairRequest& request, std::size_t logDir);
+
     // case_repair_surveys.cpp reads the replicas that the assessment has not surveyed.
     void surveyLoneReplicas();
     bool needsSurvey(const Finding& finding) const;
@@ -232,7 +241,7 @@ private:
     void explainWhatStays();
     void mentionWrongCopies();
 
-    const Case& original_;
+    Case original_;
     Scope scope_;
     const RunContext& context_;
     const RepairEvents& events_;
@@ -248,6 +257,7 @@ private:
     std::map<std::size_t, LogDirWork> work_;                  // by log dir
     std::map<std::size_t, std::size_t> reviewedChangeCounts_; // by log dir, how many of its file changes were reviewed
     std::set<std::pair<CaseDir, Offset>> changedLogs_;        // the segments whose .log file has changed
+    DirSet copiedInto_;
     std::map<CaseDir, Error> refusals_; // the last of each directory, unless a repair has settled it
     DirSet refusedForFlippedBit_;       // their last restore would have dropped a batch that --restore-bits can save
     /// By partition, the offsets at which only a diverged replica had records. A restore can erase the sign of that.

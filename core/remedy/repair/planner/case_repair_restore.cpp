@@ -243,6 +243,9 @@ Result<bool> CaseRepair::restoreOneReplica(RestoreRequest request, DirSet& chang
     if (const Text removal = announcementOfOutdatedLog(surveyed, request.replica); !removal.empty()) {
         work.omit(/*dir=*/{}, {.segment = {}, .file = {}, .why = removal, .warnsOfLoss = true});
     }
+    if (!surveyed.comparison.needs[request.replica].fills.empty()) {
+        copiedInto_.insert(dir);
+    }
     if (events_.restored) {
         events_.restored(surveyed, request.replica);
     }

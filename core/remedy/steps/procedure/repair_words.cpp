@@ -4,6 +4,7 @@
 
 #include "core/diagnosis/answer_types/repair_command.h"
 #include "core/diagnosis/replicas/replica_phrases.h"
+#include "core/io/path.h"
 
 namespace core {
 
@@ -43,6 +44,9 @@ struct WordsOfRepairPart {
 
 constexpr WordsOfRepairPart kWordsOfRepairParts[] = {
     {RepairPart::Kind::ServeFromTieredStorage, nullptr, TR("letting tiered storage serve the earlier records")},
+    {RepairPart::Kind::RestoreFromCopy, TR("Restore the records from the added copy."), nullptr},
+    {RepairPart::Kind::RestoreWhatCopyHas, TR("Restore what the added copy has, and accept the loss of the rest."),
+     TR("restoring what the added copy has")},
     {RepairPart::Kind::RestoreBit, TR("Restore the flipped bit that causes the CRC mismatch."),
      TR("restoring a flipped bit")},
     {RepairPart::Kind::CorrectFromOwnFiles, TR("Repair the log using the partition's own files."),
@@ -98,6 +102,11 @@ Text repairMethodsPhrase(const std::vector<RepairPart>& parts)
 }
 
 } // namespace
+
+std::string shortNameOfCopy(const std::string& path)
+{
+    return joinPath(lastName(parentPath(path)), lastName(path));
+}
 
 Text act::wordsOf(const RunRepair& repair, const Wording& wording)
 {

@@ -14,6 +14,8 @@ struct RepairPart {
     enum class Kind : std::uint8_t {
         AsInCatalogue,
         ServeFromTieredStorage, // also has the catalogue's sentence
+        RestoreFromCopy,
+        RestoreWhatCopyHas,
         RestoreBit,
         CorrectFromOwnFiles,
         RewriteMarker,
@@ -26,6 +28,9 @@ struct RepairPart {
     RepairVerb verb = RepairVerb::None; // of the catalogue's fix
     Text how = {};                      // likewise
 };
+
+/// A copy has the name of its partition, so the folder above tells it from the replica: "backup/orders-0".
+std::string shortNameOfCopy(const std::string& path);
 
 namespace act {
 
@@ -63,6 +68,8 @@ struct RemovesOutdatedLogs {
 };
 /// Returns Step::loses, with these offsets before what the action loses otherwise.
 Text wordsOf(const RemovesOutdatedLogs& caveat, const Wording& wording);
+
+inline constexpr Saying kBringCopies{TR("First bring the copy to this host, outside the log directories: %1.")};
 
 /// The words of a repair are about the whole case, of which a command on a host may be only a part.
 inline constexpr Saying kCoversOnly{TR("This command covers %1.")};

@@ -15,6 +15,7 @@
 #include "core/case/option_words.h"
 #include "core/case/origin_commands.h"
 #include "core/diagnosis/adoption/old_replicas.h"
+#include "core/diagnosis/answer_types/step_role.h"
 #include "core/diagnosis/catalogue/finding_sets.h"
 #include "core/diagnosis/replica_survey/surveyed_partition.h"
 #include "core/diagnosis/replicas/replica_phrases.h"
@@ -147,6 +148,21 @@ bool getsBatchesOfPeers(const SurveyedPartition& surveyed, std::size_t logDir)
     return false;
 }
 
+/// The added copies are on this machine, and nobody knows yet where they will be on the host.
+void askForCopiesOnHost(Action& step, RepairRequest& request)
+{
+    std::vector<Text> meanings;
+    for (std::string& path : request.replicas) {
+        const std::string placeholder =
+            request.replicas.size() == 1 ? "COPY" : fmt::format("COPY_{}", meanings.size() + 1);
+        meanings.push_back(
+            sentence(TR("%1 stands for %2"), {arg::name(placeholder), arg::path(shortNameOfCopy(path))}));
+        path = placeholder;
+    }
+    step.caveats.emplace_back(caveat::kBringCopies.with({arg::text(listPhrase(meanings, meanings.size()))}));
+    step.takesCopy = true;
+}
+
 /// Writes the steps of one repair for one broker.
 class HostRepair {
 public:
@@ -215,7 +231,8 @@ private:
     /// Returns the log dirs of the other hosts' replicas, unless the replica's own files are enough for its repair.
     std::set<std::size_t> peersToCompare(const CaseDir& replica, const Assessment& assessment) const
     {
-        if (tried_.after != nullptr && tried_.after->onlyCorrectedLogs()) {
+        const bool usesAddedCopies = tried_.step.role == StepRole::UsesAddedCopies;
+        if (usesAddedCopies || (tried_.after != nullptr && tried_.after->onlyCorrectedLogs())) {
             return {};
         }
 
@@ -398,6 +415,9 @@ private:
         }
 
         RepairRequest request = requestFor(needs);
+        if (step.role == StepRole::UsesAddedCopies) {
+            askForCopiesOnHost(step, request);
+        }
         const bool wasTriedForAllHosts = !isLoneBroker();
         if (namesPartitions) {
             request.partitions = partitions;

@@ -26,13 +26,18 @@ struct RepairExtent {
     bool onlyRebuildsIndexes = true;
 };
 
-RepairExtent extentOfRepairs(const Case& subject, const Assessment& assessment,
+RepairExtent extentOfRepairs(const Case& subject, const Assessment& assessment, const AssessOptions& options,
                              std::span<const RepairCandidate> candidates)
 {
     const OpenProblems problems(assessment.findings);
     RepairExtent extent;
     std::set<std::string> repairedOnAllReplicas;
     for (const RepairCandidate& candidate : candidates) {
+        if (const Finding& fix = problems.fixOf(candidate); mayGainFromCopy(fix, options)) {
+            extent.onlyRebuildsIndexes = false;
+            extent.hasRunningBroker = extent.hasRunningBroker || subject.brokerOf(fix.logDir).running;
+        }
+
         // Such a candidate is only there because the repair of another problem may end it.
         if (candidate.hasNoOwnRepair) {
             continue;
@@ -83,10 +88,10 @@ struct RehearsalDecision {
     Text whyNot = {}; // for the steps; empty if only indexes are rebuilt, which cannot lose records
 };
 
-RehearsalDecision decideOnRehearsal(const Case& subject, const Assessment& assessment,
+RehearsalDecision decideOnRehearsal(const Case& subject, const Assessment& assessment, const AssessOptions& options,
                                     std::span<const RepairCandidate> candidates)
 {
-    const RepairExtent extent = extentOfRepairs(subject, assessment, candidates);
+    const RepairExtent extent = extentOfRepairs(subject, assessment, options, candidates);
     if (extent.onlyRebuildsIndexes) {
         const bool isPossible = !extent.hasRunningBroker && assessment.verdict.complete;
         return {.rehearses = isPossible &&
@@ -113,11 +118,14 @@ RehearsalDecision decideOnRehearsal(const Case& subject, const Assessment& asses
 ChosenRepairs rehearseRepairs(const Case& subject, const Assessment& assessment, const AssessOptions& options,
                               std::vector<RepairCandidate> candidates, const RunContext& context)
 {
-    if (std::ranges::all_of(candidates, &RepairCandidate::hasNoOwnRepair)) {
+    const auto hasSomethingToTry = [&](const RepairCandidate& each) {
+        return !each.hasNoOwnRepair || mayGainFromCopy(assessment.findings[each.occurrence->fix], options);
+    };
+    if (std::ranges::none_of(candidates, hasSomethingToTry)) {
         return {.candidates = std::move(candidates)};
     }
 
-    RehearsalDecision decision = decideOnRehearsal(subject, assessment, candidates);
+    RehearsalDecision decision = decideOnRehearsal(subject, assessment, options, candidates);
     if (decision.rehearses) {
         const RunContext withoutProgress = context.withoutProgress();
         const RepairEvents noEvents;

@@ -47,6 +47,42 @@ std::set<std::string> partitionsOfGroup(const RepairTrials& trials, const Candid
     return partitions;
 }
 
+// The commands that restore from the backups which the user has added. Only a rehearsal shows what those have. Without
+// one, the steps ask for a copy as if there were none.
+
+void offerWithCopies(RepairTrials& trials, RepairRequest request, const CandidateGroup& group)
+{
+    std::set<std::string> paths;
+    for (const RepairCandidate* const candidate : group) {
+        const std::string partition = lastName(trials.problems().fixOf(*candidate).partition());
+        const std::vector<std::string>& copies = trials.options().copies.at(partition);
+        request.partitions.insert(partition);
+        paths.insert(copies.begin(), copies.end());
+    }
+    request.replicas.assign(paths.begin(), paths.end());
+    if (trials.isRehearsed()) {
+        trials.offer(request, group);
+    }
+}
+
+void attemptCompleteCopies(RepairTrials& trials)
+{
+    RepairRequest request = trials.commands().request();
+    request.lossless = true;
+    offerWithCopies(trials, std::move(request), trials.withCopies());
+}
+
+void attemptPartialCopies(RepairTrials& trials)
+{
+    CandidateGroup group = trials.withCopies();
+    std::erase_if(group, [&trials](const RepairCandidate* each) {
+        return !(each->mayLose || each->mustLose) || !trials.problems().remains(trials.problems().fixOf(*each));
+    });
+    RepairRequest request = trials.commands().request();
+    request.acceptLoss = true;
+    offerWithCopies(trials, std::move(request), group);
+}
+
 // The one lossless command, which covers all that it can.
 
 /// Whether --restore-bits is worth trying for the finding. One finding can cover several batches with a wrong CRC, but
@@ -394,11 +430,13 @@ using RepairAttempt = void (*)(RepairTrials&);
 /// --accept-loss.
 constexpr RepairAttempt kRepairAttempts[] = {
     attemptRootFilesOnHosts,    // --lossless --finding ID, so that the later commands can name their partitions
+    attemptCompleteCopies,      // --lossless --replica PATH: the backups that the user has added
     attemptLossless,            // --lossless: corrections, rebuilds and copies from other replicas
     attemptBitsInsteadOfCopies, // --lossless --restore-bits, where a copy was refused
     attemptNamedWithoutLoss,    // --lossless --finding ID: repairs that are not automatic
     attemptEasedRepairs,        // --lossless again, for what the steps so far have made possible
     attemptBlockingCheckpoints, // --finding ID: malformed checkpoints that would block the next command
+    attemptPartialCopies,       // --accept-loss --replica PATH: gives up only what those backups lack
     attemptAcceptedLoss,        // --accept-loss: gives up corrupt bytes and missing records
     attemptNamedWithLoss,       // --finding ID: repairs that lose something other than batches
 };

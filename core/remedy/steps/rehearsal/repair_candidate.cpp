@@ -1,9 +1,17 @@
 #include "core/remedy/steps/rehearsal/repair_candidate.h"
 
 #include "core/diagnosis/catalogue/named_facts.h"
+#include "core/io/path.h"
+#include "core/remedy/repair/planner/offered_repairs.h"
 #include "core/remedy/repair/repair_findings.h"
 
 namespace core {
+
+bool mayGainFromCopy(const Finding& finding, const AssessOptions& options)
+{
+    return options.copies.contains(lastName(finding.partition())) &&
+           (needsReplica(finding) || anyLacksRecords({&finding, 1}));
+}
 
 bool hasRepair(const Finding& finding)
 {

@@ -23,9 +23,11 @@ struct RepairCandidate {
 
     // What the rehearsal found.
     bool resolved = false;             // the offered repairs end it
+    bool gainsFromCopy = false;        // a copy that the user has added restores some of its records, or all
     std::optional<Error> refusal = {}; // why the planner refused the last repair that was tried for it
 };
 
+struct AssessOptions;
 struct SimulatedFiles;
 
 /// The result of the rehearsal.
@@ -35,6 +37,9 @@ struct ChosenRepairs {
     std::optional<StartPermission> permission = {};    // after these commands, if they were rehearsed
     std::shared_ptr<const SimulatedFiles> result = {}; // likewise
 };
+
+/// Whether the user has added a copy of the finding's partition, and the finding is one that a copy may end.
+bool mayGainFromCopy(const Finding& finding, const AssessOptions& options);
 
 /// Whether `seglens repair` can repair this finding without further input.
 bool hasRepair(const Finding& finding);

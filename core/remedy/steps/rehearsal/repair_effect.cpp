@@ -56,6 +56,9 @@ RepairPart partForProblem(const HelpedProblem& problem, const RepairRequest& req
     const Finding& fix = *problem.fix;
     const std::vector<const Finding*>& open = problem.openBefore;
 
+    if (!request.replicas.empty()) {
+        return {request.acceptLoss ? RepairPart::Kind::RestoreWhatCopyHas : RepairPart::Kind::RestoreFromCopy};
+    }
     const auto isOneBit = [](const Finding* finding) { return hasOneFlippedBit(*finding); };
     if (request.restoreBits && std::ranges::any_of(open, isOneBit)) {
         return {RepairPart::Kind::RestoreBit};

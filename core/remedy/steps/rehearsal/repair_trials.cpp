@@ -15,6 +15,7 @@
 #include <algorithm>
 
 #include "core/case/origin_commands.h"
+#include "core/diagnosis/answer_types/step_role.h"
 #include "core/diagnosis/headlines/crashed_end_words.h"
 #include "core/diagnosis/permission/permission_of_case.h"
 #include "core/diagnosis/replicas/outdated_log.h"
@@ -186,6 +187,17 @@ void RepairTrials::beginRehearsal(const RunContext& context, const RepairEvents&
     repaired_.emplace(case_, assessment_, CaseRepair::Scope::Rehearsal, context, events);
 }
 
+CandidateGroup RepairTrials::withCopies()
+{
+    CandidateGroup group;
+    for (RepairCandidate& candidate : candidates_) {
+        if (!candidate.gainsFromCopy && mayGainFromCopy(problems_.fixOf(candidate), options_)) {
+            group.push_back(&candidate);
+        }
+    }
+    return group;
+}
+
 void RepairTrials::offer(const RepairRequest& request, const CandidateGroup& group)
 {
     if (group.empty()) {
@@ -215,11 +227,16 @@ void RepairTrials::offer(const RepairRequest& request, const CandidateGroup& gro
         loss = assumedLoss(request, group);
     }
 
+    const bool usesCopies = !request.replicas.empty();
+    if (after && usesCopies) {
+        noteGainsFromCopies(group, *after);
+    }
+
     std::set<std::size_t> incidents;
     // If this command has only corrected logs from their own files, its step says so, and does not speak of a restore.
     RepairEffect effect{.onlyCorrectedLogs = after && after->onlyCorrectedLogs(), .whyNotRehearsed = whyNotRehearsed_};
     for (const Member& member : members) {
-        if (wasHelped(member)) {
+        if (usesCopies ? member.candidate->gainsFromCopy : wasHelped(member)) {
             incidents.insert(member.candidate->incident);
             const Finding& fix = problems_.fixOf(*member.candidate);
             effect.helped.push_back(
@@ -244,7 +261,8 @@ void RepairTrials::offer(const RepairRequest& request, const CandidateGroup& gro
                 .repair = std::make_shared<const RepairRequest>(request),
                 .brokers = brokersOf(members),
                 .incidents = {incidents.begin(), incidents.end()},
-                .lost = std::move(lost)};
+                .lost = std::move(lost),
+                .role = usesCopies ? StepRole::UsesAddedCopies : StepRole::None};
     for (const Incident& occurrence : assessment_.verdict.incidents) {
         if (occurrence.kind == Incident::Kind::Problem) {
             effect.partitionsWithProblems.insert(lastName(assessment_.findings[occurrence.cause].partition()));
@@ -278,7 +296,8 @@ void RepairTrials::addStep(Action step, const std::set<ProblemKey>& before, cons
 
     TriedRepair tried{.step = step};
     for (const Finding& finding : assessment_.findings) {
-        if (hasRepair(finding) && before.contains(ProblemKey::of(finding)) && !problems_.remains(finding)) {
+        const bool isRepairable = hasRepair(finding) || step.role == StepRole::UsesAddedCopies;
+        if (isRepairable && before.contains(ProblemKey::of(finding)) && !problems_.remains(finding)) {
             tried.problems.push_back(&finding);
         }
     }
@@ -322,7 +341,7 @@ void RepairTrials::addStep(Action step, const std::set<ProblemKey>& before, cons
 std::optional<CaseRepair> RepairTrials::rehearse(const RepairRequest& request, const CandidateGroup& group) const
 {
     CaseRepair after = *repaired_;
-    const Status applied = after.apply(request);
+    const Status applied = request.replicas.empty() ? after.apply(request) : after.restoreFromCopies(request);
     if (!applied) {
         if (applied.error().code != Errc::Refused) {
             throw Error(applied.error());
@@ -375,6 +394,14 @@ bool RepairTrials::wasHelped(const Member& member) const
     return decisive == 0 && problems_.of(*member.candidate).size() < member.openBefore.size();
 }
 
+/// A copy helps even if the problem remains, because fewer records are lost.
+void RepairTrials::noteGainsFromCopies(const CandidateGroup& group, const CaseRepair& after) const
+{
+    for (RepairCandidate* const candidate : group) {
+        candidate->gainsFromCopy = after.hasCopiedInto(ProblemKey::of(problems_.fixOf(*candidate)).location);
+    }
+}
+
 /// Returns the brokers that must be stopped for the command. The members that it has not helped count too, because the
 /// command may still change their files.
 std::vector<std::size_t> RepairTrials::brokersOf(std::span<const Member> members) const
@@ -383,6 +410,9 @@ std::vector<std::size_t> RepairTrials::brokersOf(std::span<const Member> members
     for (const Member& member : members) {
         for (const Finding* const problem : member.openBefore) {
             brokers.insert(case_.logDirs()[problem->logDir].broker);
+        }
+        if (member.candidate->gainsFromCopy) { // missing records are no problem with a repair of its own
+            brokers.insert(case_.logDirs()[problems_.fixOf(*member.candidate).logDir].broker);
         }
     }
     return {brokers.begin(), brokers.end()};

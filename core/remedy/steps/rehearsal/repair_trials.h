@@ -8,7 +8,7 @@
 
 namespace core {
 
-/// The candidates that one command is meant for. One without a repair of its own is in no group.
+/// The candidates that one command is meant for. One without a repair of its own is only in that of the added copies.
 using CandidateGroup = std::vector<RepairCandidate*>;
 
 class RepairTrials {
@@ -32,6 +32,8 @@ public:
     const CaseCommands& commands() const { return commands_; }
     /// Returns the candidates that have a repair of their own.
     const CandidateGroup& repairable() const { return repairable_; }
+    /// Returns the candidates that the user's copies may help, and have not helped yet.
+    CandidateGroup withCopies();
     /// Returns what the steps so far have left.
     const OpenProblems& problems() const { return problems_; }
     std::size_t stepCount() const { return steps_.size(); }
@@ -54,6 +56,7 @@ private:
     Text assumedLoss(const RepairRequest& request, const CandidateGroup& group) const;
     void assumeRepaired(const CandidateGroup& group);
     bool wasHelped(const Member& member) const;
+    void noteGainsFromCopies(const CandidateGroup& group, const CaseRepair& after) const;
     std::vector<std::size_t> brokersOf(std::span<const Member> members) const;
     std::vector<const Finding*> creditEndedCandidates(const std::set<ProblemKey>& before,
                                                       std::set<std::size_t>& incidents);

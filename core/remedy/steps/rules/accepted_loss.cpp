@@ -40,7 +40,8 @@ OpenLosses lossesToAccept(const CaseFacts& ofCase, ChosenRepairs& repairs)
     constexpr std::size_t kMostAcceptedProblems = 400;
     OpenLosses losses;
     for (RepairCandidate& candidate : repairs.candidates) {
-        const bool isOpen = candidate.hasNoOwnRepair && !candidate.resolved;
+        // Only the check after a restore shows what is still missing.
+        const bool isOpen = candidate.hasNoOwnRepair && !candidate.resolved && !candidate.gainsFromCopy;
         if (isOpen && losses.size() < kMostAcceptedProblems &&
             ofCase.factsOf(ofCase.finding(candidate.occurrence->fix)).mayAcceptLoss()) {
             losses.push_back(&candidate);
@@ -328,7 +329,11 @@ Actions give::lookForCopy(const IncidentFacts& incident)
 {
     using Replicas = act::LookForCopy::Replicas;
     const CaseFacts& ofCase = incident.ofCase();
-    const std::vector<const Finding*> fixes = fixesOfSameChoice(incident);
+    std::vector<const Finding*> fixes = fixesOfSameChoice(incident);
+    const auto isRestored = [&incident](const Finding* fix) { return incident.isEndedByCopy(*fix); };
+    if (!std::ranges::all_of(fixes, isRestored)) {
+        std::erase_if(fixes, isRestored);
+    }
     act::LookForCopy look{.partitions = {}, .replicas = Replicas::OnlyThisOne};
     for (const Finding* const fix : fixes) {
         const FindingFacts facts = ofCase.factsOf(*fix);

@@ -318,7 +318,7 @@ const Finding* CaseFacts::problemThatComesFirst() const
 IncidentFacts::IncidentFacts(const CaseFacts& ofCase, std::size_t index, const ChosenRepairs& repairs)
     : ofCase_(ofCase)
     , index_(index)
-    , caseHasRepairs_(!repairs.steps.empty())
+    , ofAllIncidents_(repairs)
 {
     for (const Action& repair : repairs.steps) {
         if (std::ranges::binary_search(repair.incidents, index)) {
@@ -588,11 +588,18 @@ bool IncidentFacts::isEndedByOtherRepairs() const
     return areAllEnded && !fix().has(Trait::Logged) && !isAmong(fix().id, kPutBackSegments);
 }
 
+bool IncidentFacts::isEndedByCopy(const Finding& fix) const
+{
+    return std::ranges::any_of(ofAllIncidents_.candidates, [&](const RepairCandidate& each) {
+        return each.gainsFromCopy && each.resolved && &ofCase_.finding(each.occurrence->fix) == &fix;
+    });
+}
+
 /// A problem from a server log is verified in the log that the broker writes at its next start. If the case has
 /// repairs, the broker must not start before them, so that verification is moved behind the start that follows them.
 bool IncidentFacts::isLoggedBesideRepairs() const
 {
-    return fix().has(Trait::Logged) && caseHasRepairs_;
+    return fix().has(Trait::Logged) && !ofAllIncidents_.steps.empty();
 }
 
 /// The user then gets a hint before the repair: if there is a replica on another broker, restore from that instead.

@@ -226,6 +226,8 @@ public:
     std::vector<const RepairCandidate*> unresolved() const;
     /// The incident has no repair of its own, and is gone after those of the others.
     bool isEndedByOtherRepairs() const;
+    /// A copy that the user has added ends the occurrence with this fix, which may be of another incident.
+    bool isEndedByCopy(const Finding& fix) const;
     /// The fix comes from a server log, and the case has repair commands.
     bool isLoggedBesideRepairs() const;
     /// A repair gives up records, and it is unknown whether the partition has another replica.
@@ -238,7 +240,7 @@ private:
 
     const CaseFacts& ofCase_;
     std::size_t index_;
-    bool caseHasRepairs_;
+    const ChosenRepairs& ofAllIncidents_;
     std::vector<const Action*> repairs_;
     std::vector<const RepairCandidate*> candidates_;
 };

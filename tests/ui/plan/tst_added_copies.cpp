@@ -1,0 +1,208 @@
+// A backup that was added to a plan counts in the bar and in the report, whose commands are then followed.
+
+#include <QDir>
+
+#include <fstream>
+
+#include "core/report/ticket/report_page.h"
+#include "tests/support/paths.h"
+#include "tests/ui/plan/repair_case.h"
+#include "tests/ui/run_program.h"
+#include "ui/report/report_work.h"
+#include "ui/window/verdict_bar.h"
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// A crash has destroyed the end of orders-0. The backup has orders-1 and orders-2, which were damaged later.
+class BrokerWithBackup {
+public:
+    BrokerWithBackup()
+    {
+        test::copyTree(test::fixture("known/lossless-discards") + "/lossless-discards/data", path("data"));
+        std::filesystem::create_directory(path("backup"));
+        for (const std::string partition : {"orders-1", "orders-2"}) {
+            test::copyTree(path("data/" + partition), path("backup/" + partition));
+        }
+
+        const std::string log = path("data/orders-1/00000000000000003150.log");
+        test::ByteVector bytes = test::readFile(log);
+        std::fill_n(bytes.begin() + 601'196, 400, std::byte{0}); // in the batch of the 30 records 5640 to 5669
+        test::writeFile(log, bytes);
+        removeSegment("data", "4410"); // the next one begins at 7770
+    }
+
+    std::string path(const std::string& name) const { return temporary_.path().toStdString() + "/" + name; }
+
+    void removeSegment(const std::string& folder, const std::string& base) const
+    {
+        QDir dir(QString::fromStdString(path(folder + "/orders-2")));
+        for (const QString& file : dir.entryList({u"*0%1.*"_s.arg(QString::fromStdString(base))})) {
+            QVERIFY(dir.remove(file));
+        }
+    }
+
+    void open(const std::vector<std::string>& evidence = {})
+    {
+        shown_.reset();
+        shown_ = std::make_unique<test::ShownWindow>(path("data"), path("journals"));
+        waitForAnswer();
+        for (const std::string& file : evidence) {
+            shown_->window->addPaths({QString::fromStdString(path(file))});
+            waitForAnswer();
+        }
+    }
+
+    ui::PlanView& plan() const
+    {
+        if (shown_->view<ui::PlanView>("plan") == nullptr) {
+            shown_->workspace().pages().planFix();
+        }
+        waitForAnswer();
+        return *shown_->view<ui::PlanView>("plan");
+    }
+
+    void addToPlan(const std::string& copy) const
+    {
+        test::dropOn(plan(), path(copy));
+        waitForAnswer();
+    }
+
+    QString headline() const
+    {
+        shown_->workspace().showPage(u"overview"_s);
+        waitForAnswer();
+        return shown_->window->findChild<ui::VerdictBar*>()->words().headline;
+    }
+
+    QString report() const
+    {
+        const ui::ReportSource source = ui::reportSourceOf(shown_->document(), {.backupRoot = path("journals")});
+        const core::Report made = ui::reportOf(source, {}).value();
+        return QString::fromStdString(core::markdownPage(core::blocksOf(made, ui::reportLanguage(u"en"_s))));
+    }
+
+    /// Runs the report's repairs in the folder that it names.
+    void followRepairs()
+    {
+        const QStringList repairs = report().split(u'\n').filter(u"seglens repair "_s);
+        shown_.reset();
+        QVERIFY(!repairs.isEmpty());
+        for (const QString& command : repairs) {
+            const QString script = u"cd \"$0\" && PATH=\"$1/bin:$PATH\" && %1 --yes"_s.arg(command);
+            const test::ProgramRun run = test::runProgram(
+                u"sh"_s, {u"-c"_s, script, temporary_.path(), QString::fromStdString(test::buildDir())});
+            QVERIFY2(run.exitCode == 0 || run.exitCode == 1, qPrintable(command + run.output)); // 1: problems remain
+        }
+    }
+
+    bool isLikeBackup(const std::string& partition) const
+    {
+        return test::logsIn(path("data/" + partition)) == test::logsIn(path("backup/" + partition));
+    }
+
+private:
+    void waitForAnswer() const
+    {
+        int quiet = 0;
+        const auto isDone = [this] { return shown_->isReady() && ui::Checks::of(shown_->document()).isAssessed(); };
+        QVERIFY(QTest::qWaitFor([&] { return (quiet = isDone() ? quiet + 1 : 0) > 3; }, 90'000));
+    }
+
+    QTemporaryDir temporary_;
+    std::unique_ptr<test::ShownWindow> shown_;
+};
+
+} // namespace
+
+class TestAddedCopies : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void theBarAndTheReportCountOnTheBackup()
+    {
+        BrokerWithBackup broker;
+        broker.open();
+        QVERIFY(broker.report().contains(u"--accept-loss"));
+        broker.addToPlan("backup");
+
+        const QString restored = u"%1 records in 2 partitions can be restored from the added copy."_s;
+        const QString sentence = restored.arg(QLocale(QLocale::English).toString(30 + 7770 - 4410));
+        for (const bool isNextDay : {false, true}) {
+            if (isNextDay) {
+                broker.open();
+            }
+            const QString headline = broker.headline();
+            QVERIFY2(headline.contains(u"records in orders-0 are lost") && headline.contains(sentence),
+                     qPrintable(headline));
+        }
+
+        const QString report = broker.report();
+        QVERIFY2(report.contains(sentence) && !report.contains(u"--accept-loss"), qPrintable(report));
+        QVERIFY(!report.contains(QString::fromStdString(broker.path(""))));
+        broker.followRepairs();
+        QVERIFY(broker.isLikeBackup("orders-1") && broker.isLikeBackup("orders-2"));
+    }
+
+    void aRemovedBackupCountsNoMore()
+    {
+        BrokerWithBackup broker;
+        broker.open();
+        const QString without = broker.headline();
+        const QString button = broker.plan().executeButton()->text();
+        broker.addToPlan("backup");
+        broker.plan().page().button(ui::PlanChoice::RemoveCopy)->click();
+        QCOMPARE(broker.plan().executeButton()->text(), button);
+        QCOMPARE(broker.headline(), without);
+    }
+
+    void onlyWhatTheBackupLacksIsGivenUp()
+    {
+        BrokerWithBackup broker;
+        broker.removeSegment("data", "7770"); // the next one begins at 10860
+        broker.removeSegment("backup", "7770");
+        broker.removeSegment("backup", "10860");
+        broker.open();
+        broker.addToPlan("backup/orders-2");
+        broker.plan().page().button(ui::PlanChoice::AcceptLoss)->click();
+        QVERIFY(broker.plan().way().acceptLoss);
+
+        broker.open();
+        QVERIFY(broker.plan().way().acceptLoss && broker.plan().way().replicas.size() == 1);
+        const QString report = broker.report();
+        QVERIFY2(report.contains(u"--only-offsets 7770-10859") && !report.contains(u"4410-"), qPrintable(report));
+        broker.followRepairs();
+        const std::string segment = "/orders-2/00000000000000004410.log";
+        QVERIFY(test::readFile(broker.path("data" + segment)) == test::readFile(broker.path("backup" + segment)));
+    }
+
+    void aBackupThatIsGoneChangesNothing()
+    {
+        BrokerWithBackup broker;
+        broker.open();
+        const QString without = broker.headline();
+        broker.addToPlan("backup");
+        std::filesystem::remove_all(broker.path("backup"));
+        broker.open();
+        QCOMPARE(broker.headline(), without);
+        QVERIFY(!broker.report().contains(u"added copy"));
+    }
+
+    void theCustomerIsToldToBringTheBackupToTheHost()
+    {
+        BrokerWithBackup broker;
+        const std::string settings = "node.id=1\nprocess.roles=broker,controller\nlog.dirs=/var/lib/kafka/data\n";
+        std::ofstream(broker.path("server.properties")) << settings;
+        broker.open({"server.properties"});
+        broker.addToPlan("backup/orders-1");
+
+        const QString report = broker.report();
+        QVERIFY2(report.contains(u"COPY stands for backup/orders-1") &&
+                     report.contains(u"repair /var/lib/kafka/data --partition orders-1 --replica COPY --lossless"),
+                 qPrintable(report));
+        QVERIFY(!report.contains(QString::fromStdString(broker.path(""))));
+    }
+};
+
+QTEST_MAIN(TestAddedCopies)
+#include "tst_added_copies.moc"
