@@ -50,7 +50,8 @@ QString firstFile(const Document& document)
 {
     const QString documents = QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation);
     const QDir folder(QFileInfo(documents).isDir() ? documents : QDir::homePath());
-    return folder.filePath(document.title() + QStringLiteral("-report.html"));
+    const QString name = isInReportedCase(document) ? document.caseTitle() : document.title();
+    return folder.filePath(name + QStringLiteral("-report.html"));
 }
 
 /// Its columns are the label, the field, and a button.

@@ -11,6 +11,7 @@
 #include "core/io/path_status.h"
 #include "core/report/ticket/report_file.h"
 #include "core/report/ticket/report_page.h"
+#include "ui/document/case_check.h"
 #include "ui/document/checks.h"
 #include "ui/document/document.h"
 #include "ui/document/kept_work.h"
@@ -234,7 +235,8 @@ ReportSource reportSourceOf(Document& document, const ReportRequest& request)
 
 bool isInReportedCase(const Document& document)
 {
-    return document.partition() != nullptr && document.wholeCase() != nullptr && Checks::of(document).caseAssessment() != nullptr;
+    const bool wasCaseShown = Checks::of(document).caseCheck().state() != CheckState::Idle;
+    return document.partition() != nullptr && document.wholeCase() != nullptr && wasCaseShown;
 }
 
 QString reportCommand(const Document& document, const ReportRequest& request)

@@ -96,22 +96,30 @@ QVariantMap whereaboutsOf(Workspace& workspace)
 void returnTo(Workspace& workspace, const QVariantMap& whereabouts)
 {
     Document& document = workspace.document();
-    const auto onGlance = [&workspace, &document](const std::function<void()>& then) {
-        QObject::connect(&document, &Document::glanceReady, &workspace, then,
+    const auto after = [&workspace, &document](void (Document::*signal)(), const std::function<void()>& then) {
+        QObject::connect(&document, signal, &workspace, then,
                          static_cast<Qt::ConnectionType>(Qt::QueuedConnection | Qt::SingleShotConnection));
     };
     if (whereabouts.isEmpty()) {
         return;
     }
 
+    // The check of the case begins with its settings, and goes on while a partition is open. Without it, the bar and
+    // the report would not know of the other partitions.
+    const QString place = whereabouts[u"place"_s].toString();
+    const auto goToPlace = [&workspace, &document, whereabouts, place, after] {
+        if (document.isAsGiven()) { // or the user has gone elsewhere meanwhile
+            after(&Document::glanceReady, [&workspace, whereabouts] { arriveAt(workspace, whereabouts); });
+            document.openPartition(place);
+        }
+    };
+
     // The first glance is of what was opened. Another partition has to be opened first, which brings a second one.
-    onGlance([&workspace, &document, whereabouts, onGlance] {
-        const QString place = whereabouts[u"place"_s].toString();
+    after(&Document::glanceReady, [&workspace, &document, whereabouts, place, after, goToPlace] {
         if (place == document.place()) {
             arriveAt(workspace, whereabouts);
         } else if (document.caseMap().find(encodedName(place)) != nullptr) {
-            onGlance([&workspace, whereabouts] { arriveAt(workspace, whereabouts); });
-            document.openPartition(place);
+            document.hasSettings() ? goToPlace() : after(&Document::settingsReady, goToPlace);
         }
     });
 }
