@@ -1,9 +1,14 @@
 #include "ui/plan/plan_table.h"
 
+#include <QApplication>
 #include <QCheckBox>
+#include <QPainter>
+#include <QStyle>
 
 #include "ui/overview/loss_rows.h"
+#include "ui/widgets/fonts.h"
 #include "ui/widgets/row_table.h"
+#include "ui/widgets/style_paint.h"
 #include "ui/widgets/widgets.h"
 
 namespace ui {
@@ -12,6 +17,20 @@ namespace {
 
 constexpr int kMostRowsOfPlan = 8;
 constexpr int kCheckBoxLeft = 16;
+
+/// The style rings the label of a check box, and this one has none.
+void showFocusAround(QCheckBox& box)
+{
+    QWidget* const holder = box.parentWidget();
+    onEvent(holder, {QEvent::Paint}, [holder, &box] {
+        if (box.hasFocus()) {
+            const int side = box.style()->pixelMetric(QStyle::PM_IndicatorWidth) + scaled(8);
+            QPainter painter(holder);
+            drawFocus(&painter, {box.x() - scaled(4), box.geometry().center().y() - side / 2 + 1, side, side}, false);
+        }
+    });
+    QObject::connect(qApp, &QApplication::focusChanged, holder, qOverload<>(&QWidget::update));
+}
 
 } // namespace
 
@@ -62,6 +81,7 @@ void PlanTable::setRows(const std::vector<core::LossRow>& rows, const std::set<s
         box->setEnabled(!box->isChecked() || repaired > 1); // a repair of no partition would be one of all
         layRow(holder, {box, boxStretch()}, {scaled(kCheckBoxLeft), 0, 0, 0});
         list_->table().setIndexWidget(cell, holder);
+        showFocusAround(*box);
 
         // Queued, because the new rows delete this box.
         connect(

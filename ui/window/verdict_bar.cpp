@@ -246,7 +246,9 @@ void VerdictBar::placeTexts(int mostLines)
     const int tail = left + labelWidth + headline_->fontMetrics().horizontalAdvance(lines.value(lines.size() - 1));
     const int second = secondLine_->text().isEmpty() ? 0 : secondLine_->sizeHint().width();
     const bool runsOn = lines.size() > 1 && second > 0 && tail + kBarSpacing + second <= right - unfoldWidth;
-    const int secondLeft = runsOn ? tail + kBarSpacing : left;
+    const bool alignsWithHeadline = lines.size() > 1 && left + labelWidth + second <= right - unfoldWidth;
+    const int ownLineLeft = alignsWithHeadline ? left + labelWidth : left;
+    const int secondLeft = runsOn ? tail + kBarSpacing : ownLineLeft;
     const int secondTop = headline_->height() - (runsOn ? step : 0);
     secondLine_->wrap(right - secondLeft - unfoldWidth, std::max(1, mostLines - secondTop / step));
 
