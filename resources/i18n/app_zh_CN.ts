@@ -8638,10 +8638,6 @@
         <translation>这是推断的结果，文件本身不能证明。</translation>
     </message>
     <message>
-        <source>After the steps below</source>
-        <translation>执行下列步骤后</translation>
-    </message>
-    <message>
         <source>What to do</source>
         <translation>处理步骤</translation>
     </message>
@@ -33734,6 +33730,10 @@
     <message>
         <source>First bring the copy to this host, outside the log directories: %1.</source>
         <translation>请先把拷贝放到这台主机上日志目录之外的位置：%1。</translation>
+    </message>
+    <message>
+        <source>the added copy %1</source>
+        <translation>已添加的拷贝 %1</translation>
     </message>
 </context>
 <context>

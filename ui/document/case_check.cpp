@@ -116,10 +116,8 @@ void CaseCheck::advise()
             return;
         }
         state_ = CheckState::Ended;
+        assessment_ = result ? result.value() : pass_.found; // earlier steps may count on other copies
         pass_.releaseNeedlessFindings();
-        if (result) {
-            assessment_ = result.value();
-        }
         emit advised();
     };
     Jobs::of(document_).run<SharedAssessment>(this, slotOfCaseCheck(), titleOfAdvising(*assessment_),

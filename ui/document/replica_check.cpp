@@ -177,10 +177,8 @@ void ReplicaCheck::advise()
             return;
         }
         state_ = CheckState::Ended;
+        takeAdvice(result ? result.value() : pass_.found); // earlier steps may count on other copies
         pass_.releaseNeedlessFindings();
-        if (result) {
-            takeAdvice(result.value());
-        }
         emit advised();
     };
     Jobs::of(document_).run<SharedAssessment>(this, QStringLiteral("check"), titleOfAdvising(*assessment_),

@@ -55,7 +55,7 @@ std::vector<std::string> keptCopies(const Document& document, std::span<const co
     const QMap<QString, QStringList>& kept = KeptWork::of(document).get().copies;
     QStringList paths;
     for (const core::Finding& finding : kept.isEmpty() ? std::span<const core::Finding>() : findings) {
-        if (isPlanned(finding) && core::anyLacksRecords(std::span(&finding, 1))) {
+        if (isPlanned(finding) && core::mayNeedCopy(finding)) {
             paths += kept.value(decodedName(core::lastName(finding.partition())));
         }
     }

@@ -174,7 +174,7 @@ void PlanView::recallCopies()
                (planned.empty() || planned.contains(core::lastName(finding.partition())));
     });
     if (!copies_.empty()) {
-        acceptsLoss_ = isLossAdvised();
+        acceptsLoss_ = isLossAdvised() && (!asked_ || asked_->acceptLoss);
     }
 }
 
@@ -254,6 +254,12 @@ void PlanView::showTable()
                   [&](const core::LossRow& row) { return !row.hasRecords() || !offered.contains(row.partition); });
 
     const std::shared_ptr<const core::PlanSummary>& summary = facts_.planned.summary;
+    if (summary != nullptr && !copies_.empty() && !facts_.planned.refusal) { // such a plan repairs only what they have
+        std::erase_if(rows, [&](const core::LossRow& row) {
+            return !leftOut_.contains(row.partition) &&
+                   std::ranges::count(summary->copies, row.partition, &core::CopiedBatches::partition) == 0;
+        });
+    }
     for (core::LossRow& row : rows) {
         if (const core::AffectedPartition* const planned = summary ? summary->affected.find(row.partition) : nullptr) {
             const core::LossRow counted = core::recordsOfRow(*planned);

@@ -153,7 +153,11 @@ private:
     {
         if (checked_ != nullptr && after_.isRepaired(entry.state)) {
             const OffsetSet readable = checked_->onAnyReplica(OffsetState::Readable);
-            add(entry.take(readable - announced_ - before_.onAnyReplica(isInLogFile)), StateAfter::Saved);
+            AffectedEntry restored = entry.take(readable - announced_ - before_.onAnyReplica(isInLogFile));
+            if (restored.count == restored.offsets.size() && checked_->hasOnlyRecords()) {
+                restored.bound = CountBound::Exact; // the copy shows that each of those offsets had a record
+            }
+            add(std::move(restored), StateAfter::Saved);
         }
         const StateAfter ifAccepted =
             entry.state == RecordState::Unverified ? StateAfter::RemovedButExportable : entry.after;

@@ -132,7 +132,7 @@ public:
                                ? sentence(TR("Any partition that was being written can have lost its end."))
                                : Text();
         const ProblemLabel label = labelOfTotal();
-        const Text rest = followedBy(crash, restored);
+        const Text rest = followedBy(restored, crash);
         return {{totalLossSentence(table_), rest}, label, std::min(colour_, label.severity), /*isTotal=*/true};
     }
 

@@ -369,6 +369,9 @@ LossRow recordsOfRow(const AffectedPartition& partition)
         groups.insert(entry.groupsBefore.begin(), entry.groupsBefore.end());
     }
 
+    if (row.inCopies.count() > 0 && row.lost.count() > 0) { // the copy has only some
+        row.outcome = RowOutcome::Lost;
+    }
     if (row.outcome == RowOutcome::Lost && row.atRisk.count() > 0 && savesAllAtRisk) {
         row.outcome = RowOutcome::LostButRestSaved;
     } else if (row.outcome == RowOutcome::Lost && leavesSomeAtRisk) {

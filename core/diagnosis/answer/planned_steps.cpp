@@ -86,13 +86,17 @@ public:
     }
 
 private:
-    /// A plan does the first repair and the losses after it, unless it has copies. Any other repair is planned once
-    /// that has run.
+    /// A plan does the first repair and the losses after it. Any other repair is planned once that has run. The
+    /// restores from added copies share a plan, which does nothing else.
     bool needsPlanOfItsOwn(const Step& step) const
     {
         const auto repairs = [](const Step& each) { return each.repair != nullptr; };
-        const bool hasCopies = std::ranges::count(planned_, StepRole::UsesAddedCopies, &Step::role) > 0;
-        return hasCopies || (repairs(step) && !step.repair->acceptLoss && std::ranges::any_of(planned_, repairs));
+        const auto usesCopies = [](const Step& each) { return each.role == StepRole::UsesAddedCopies; };
+        if (std::ranges::any_of(planned_, usesCopies)) {
+            return !usesCopies(step);
+        }
+        return repairs(step) && (!step.repair->acceptLoss || usesCopies(step)) &&
+               std::ranges::any_of(planned_, repairs);
     }
 
     /// Alternatives keep their letters, as in 2a and 2b.

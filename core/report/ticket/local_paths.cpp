@@ -117,10 +117,20 @@ std::vector<LocalPath> localPathsOf(const Case& subject, const std::string& back
         paths.push_back({.whole = folder, .shown = "."});
     }
 
+    // A command needs the whole way to a copy, so one outside that folder gets a placeholder.
+    std::set<std::string> outside;
     for (const auto& [partition, ofPartition] : copies) {
         for (const std::string& copy : ofPartition) {
-            paths.push_back({copy, shortNameOfCopy(copy)});
+            if (!folder.empty() && copy.starts_with(folder + '/')) {
+                paths.push_back({copy, copy.substr(folder.size() + 1)});
+            } else {
+                outside.insert(copy);
+            }
         }
+    }
+    for (auto copy = outside.rbegin(); copy != outside.rend(); ++copy) { // one may lie within another
+        const auto index = static_cast<std::size_t>(std::distance(outside.rbegin(), copy));
+        paths.push_back({.whole = *copy, .shown = placeholderOfCopy(index, outside.size()), .isPlaceholder = true});
     }
 
     others.push_back(backupRoot);

@@ -7,9 +7,10 @@
 namespace core {
 
 struct LocalPath {
-    std::string whole;   // as it is on the author's machine
-    std::string shown;   // what the report says instead
-    bool isData = false; // it leads to Kafka's data, rather than to server logs, settings or backups
+    std::string whole;          // as it is on the author's machine
+    std::string shown;          // what the report says instead
+    bool isData = false;        // it leads to Kafka's data, rather than to server logs, settings or backups
+    bool isPlaceholder = false; // for an added copy; the report explains it
 };
 
 /// The data is named from the nearest folder that contains all of it, so that commands run there; it comes first.

@@ -100,7 +100,7 @@ std::vector<PaintedRange> paintedRangesOf(const PartitionRecords& records, const
     OffsetSet lost;
     bool isLostCounted = true;
     for (const AffectedEntry& each : records.entries) {
-        if (joinsLost && isInFigure(each, LossFigure::GoneOrCorrupt)) {
+        if (joinsLost && isInFigure(each, LossFigure::GoneOrCorrupt) && !endsIntact(each.after)) {
             lost = lost | offsetsOnLane(each, lane);
             isLostCounted = isLostCounted && isCounted(each);
         }

@@ -95,7 +95,7 @@ ReportBlock affectedTable(std::span<const PartitionRecords> partitions, bool nam
     ReportBlock table{.kind = ReportBlock::Kind::Records};
     table.records.push_back({.count = said(TR("Records")),
                              .offsets = said(TR("Offsets")),
-                             .outcome = said(isSettled ? TR("Result") : TR("After the steps below"))});
+                             .outcome = said(isSettled ? TR("Result") : TR("After the steps"))});
     const std::size_t mostNamed = partitions.size() > kMostDrawnPartitions ? 1 : kMostDrawnPartitions;
     for (const auto& [key, total] : totals) {
         const auto [state, outcome] = key;

@@ -8,10 +8,12 @@
 #include "core/base/whole_name.h"
 #include "core/broker/fetch/fetch_effect.h"
 #include "core/case/server_log/quote_text.h"
+#include "core/diagnosis/answer_types/repair_command.h"
 #include "core/diagnosis/answer_types/step_command.h"
 #include "core/diagnosis/catalogue/finding_sets.h"
 #include "core/diagnosis/replicas/replica_phrases.h"
 #include "core/io/path.h"
+#include "core/remedy/steps/procedure/repair_words.h"
 #include "core/report/command_output/log_answer_rows.h"
 #include "core/report/ticket/follow_up_section.h"
 #include "core/report/ticket/report_records.h"
@@ -158,6 +160,16 @@ void addWhereToRun(ReportAnswer& answer, const Report& report)
     if (shortensPaths && !answer.stepsAreForOrigin && std::ranges::any_of(answer.listed.list, runsSeglensHere)) {
         answer.whereToRun = sentence(TR("Paths in the commands are relative to the folder that contains %1."),
                                      {arg::path(report.localPaths.front().shown)});
+    }
+
+    for (const LocalPath& path : report.localPaths) {
+        const auto names = [&path](const Step& step) {
+            return step.repair != nullptr && std::ranges::count(step.repair->replicas, path.whole) > 0;
+        };
+        if (path.isPlaceholder && !report.showsPaths && std::ranges::any_of(report.assessment->steps, names)) {
+            const Text meaning = sentence(TR("%1 stands for %2"), {arg::name(path.shown), addedCopyPhrase(path.whole)});
+            answer.whereToRun = followedBy(answer.whereToRun, sentence(TR("%1."), {meaning}));
+        }
     }
 }
 

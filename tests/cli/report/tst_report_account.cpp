@@ -280,7 +280,7 @@ private Q_SLOTS:
         const QStringList secrets = payloadsAtFindings(check, folder) << QFileInfo(folder).path() << home_.path();
         // No step changes a loss that was accepted, so a table with nothing else has another heading.
         const bool isSettled = rowsOf(page).size() == 1 && rowsOf(page).front()[1] == u"Accepted as lost";
-        const QString outcome = isSettled ? u"Result"_s : u"After the steps below"_s;
+        const QString outcome = isSettled ? u"Result"_s : u"After the steps"_s;
         for (const char* const length : {"short", "standard", "full"}) {
             const QString html = report(paths, u"html"_s, length);
             const QString markdown = report(paths, u"md"_s, length).remove(u'\\');

@@ -4,6 +4,7 @@
 
 #include <fstream>
 
+#include "core/case/open_case.h"
 #include "core/report/ticket/report_page.h"
 #include "tests/support/paths.h"
 #include "tests/ui/plan/repair_case.h"
@@ -14,6 +15,24 @@
 using namespace Qt::StringLiterals;
 
 namespace {
+
+QString markdownOf(const ui::ReportSource& source)
+{
+    const core::Report made = ui::reportOf(source, {}).value();
+    return QString::fromStdString(core::markdownPage(core::blocksOf(made, ui::reportLanguage(u"en"_s))));
+}
+
+void followRepairsOf(const QString& report, const QString& folder)
+{
+    const QStringList repairs = report.split(u'\n').filter(u"seglens repair "_s);
+    QVERIFY(!repairs.isEmpty());
+    for (const QString& command : repairs) {
+        const QString script = uR"(cd "$0" && PATH="$1/bin:$PATH" && %1 --yes)"_s.arg(command);
+        const test::ProgramRun run =
+            test::runProgram(u"sh"_s, {u"-c"_s, script, folder, QString::fromStdString(test::buildDir())});
+        QVERIFY2(run.exitCode == 0 || run.exitCode == 1, qPrintable(command + run.output)); // 1: problems remain
+    }
+}
 
 /// A crash has destroyed the end of orders-0. The backup has orders-1 and orders-2, which were damaged later.
 class BrokerWithBackup {
@@ -54,6 +73,17 @@ public:
         }
     }
 
+    void goOnNextDayIn(const QString& partition) const
+    {
+        shown_->workspace().closePage(u"plan"_s);
+        shown_->document().openPartition(partition);
+        waitForAnswer();
+        shown_->window->closePath();
+        shown_->window->reopen(QString::fromStdString(path("data")));
+        QTRY_VERIFY_WITH_TIMEOUT(shown_->isReady() && shown_->document().place() == partition, 90'000);
+        waitForAnswer();
+    }
+
     ui::PlanView& plan() const
     {
         if (shown_->view<ui::PlanView>("plan") == nullptr) {
@@ -78,23 +108,14 @@ public:
 
     QString report() const
     {
-        const ui::ReportSource source = ui::reportSourceOf(shown_->document(), {.backupRoot = path("journals")});
-        const core::Report made = ui::reportOf(source, {}).value();
-        return QString::fromStdString(core::markdownPage(core::blocksOf(made, ui::reportLanguage(u"en"_s))));
+        return markdownOf(ui::reportSourceOf(shown_->document(), {.backupRoot = path("journals")}));
     }
 
-    /// Runs the report's repairs in the folder that it names.
     void followRepairs()
     {
-        const QStringList repairs = report().split(u'\n').filter(u"seglens repair "_s);
+        const QString written = report();
         shown_.reset();
-        QVERIFY(!repairs.isEmpty());
-        for (const QString& command : repairs) {
-            const QString script = u"cd \"$0\" && PATH=\"$1/bin:$PATH\" && %1 --yes"_s.arg(command);
-            const test::ProgramRun run = test::runProgram(
-                u"sh"_s, {u"-c"_s, script, temporary_.path(), QString::fromStdString(test::buildDir())});
-            QVERIFY2(run.exitCode == 0 || run.exitCode == 1, qPrintable(command + run.output)); // 1: problems remain
-        }
+        followRepairsOf(written, temporary_.path());
     }
 
     bool isLikeBackup(const std::string& partition) const
@@ -144,6 +165,35 @@ private Q_SLOTS:
         QVERIFY(broker.isLikeBackup("orders-1") && broker.isLikeBackup("orders-2"));
     }
 
+    /// The recent list leads back to the partition, and the rest of the case must not drop out of sight.
+    void theNextDayBeginsInAPartition()
+    {
+        BrokerWithBackup broker;
+        broker.open();
+        broker.addToPlan("backup");
+        QCOMPARE(broker.plan().page().table().findChildren<QCheckBox*>().size(), 2); // not orders-0
+        broker.goOnNextDayIn(u"orders-1"_s);
+
+        QVERIFY(broker.report().contains(u"records in orders-0 are lost"));
+        QCOMPARE(broker.plan().executeButton()->text(), u"Restore 30 records"_s);
+    }
+
+    void aBackupElsewhereGetsAPlaceholder()
+    {
+        BrokerWithBackup broker;
+        const QTemporaryDir elsewhere;
+        const std::string copy = elsewhere.path().toStdString() + "/orders-1";
+        std::filesystem::rename(broker.path("backup/orders-1"), copy);
+        broker.open();
+        test::dropOn(broker.plan(), copy);
+        broker.plan();
+
+        const QString report = broker.report();
+        QVERIFY2(report.contains(u"repair data/orders-1 --replica COPY --lossless") &&
+                     report.contains(u"COPY stands for the added copy orders-1.") && !report.contains(elsewhere.path()),
+                 qPrintable(report));
+    }
+
     void aRemovedBackupCountsNoMore()
     {
         BrokerWithBackup broker;
@@ -181,11 +231,42 @@ private Q_SLOTS:
         BrokerWithBackup broker;
         broker.open();
         const QString without = broker.headline();
-        broker.addToPlan("backup");
+        broker.addToPlan("backup/orders-1");
+        broker.addToPlan("backup/orders-2");
+        std::filesystem::remove_all(broker.path("backup/orders-2"));
+        broker.open();
+        QVERIFY(broker.headline().contains(u"30 records in orders-1 can be restored"));
+
         std::filesystem::remove_all(broker.path("backup"));
         broker.open();
         QCOMPARE(broker.headline(), without);
         QVERIFY(!broker.report().contains(u"added copy"));
+    }
+
+    /// All three brokers lack a batch that the backup has, and broker 3 and the backup lack another.
+    void eachBrokerGetsACommandThatKeepsWhatItsPeersHave()
+    {
+        const QTemporaryDir folder;
+        const QString script =
+            uR"(cd "$0" && tar -xf "$1/resources/cases/three-replicas.tar.zst" && mv three-replicas c &&
+            mkdir backup && cp -a c/kafka-1/orders-1 backup && cp -a backup/orders-1 whole &&
+            zero() { dd if=/dev/zero of="$1/orders-1/00000000000000000000.log" bs=512 seek="$2" count=1 conv=notrunc; } &&
+            zero c/kafka-1 400 && zero c/kafka-2 400 && zero c/kafka-3 400 && zero c/kafka-3 100 && zero backup 100)"_s;
+        QCOMPARE(test::runProgram(u"sh"_s, {u"-c"_s, script, folder.path(), QString::fromStdString(test::sourceDir())})
+                     .exitCode,
+                 0);
+
+        const std::string root = folder.path().toStdString();
+        core::ReportOptions options;
+        options.check.copies = {{"orders-1", {root + "/backup/orders-1"}}};
+        const auto subject = std::make_shared<const core::Case>(core::openCase({root + "/c"}, {}, {}));
+        const QString report = markdownOf({subject, {}, options});
+        QVERIFY2(!report.contains(u"--accept-loss"), qPrintable(report));
+
+        followRepairsOf(report, folder.path());
+        for (const std::string broker : {"1", "2", "3"}) {
+            QVERIFY(test::logsIn(root + "/c/kafka-" + broker + "/orders-1") == test::logsIn(root + "/whole"));
+        }
     }
 
     void theCustomerIsToldToBringTheBackupToTheHost()
@@ -197,8 +278,8 @@ private Q_SLOTS:
         broker.addToPlan("backup/orders-1");
 
         const QString report = broker.report();
-        QVERIFY2(report.contains(u"COPY stands for backup/orders-1") &&
-                     report.contains(u"repair /var/lib/kafka/data --partition orders-1 --replica COPY --lossless"),
+        QVERIFY2(report.contains(u"COPY stands for the added copy orders-1") &&
+                     report.contains(u"repair /var/lib/kafka/data/orders-1 --replica COPY --lossless"),
                  qPrintable(report));
         QVERIFY(!report.contains(QString::fromStdString(broker.path(""))));
     }
@@ -206,3 +287,4 @@ private Q_SLOTS:
 
 QTEST_MAIN(TestAddedCopies)
 #include "tst_added_copies.moc"
+#include "ui/plan/plan_table.h"

@@ -143,6 +143,7 @@ Status CaseRepair::beginRequest(const RepairRequest& request)
     rules_ = rulesOfRequest(/*withCopies=*/copies != nullptr);
 
     attempts_.clear();
+    copiedInto_.clear();
     logDirsThatMayForceRecovery_.clear();
     restoredOrRemovedBatches_ = false;
     changedLogFile_ = false;

@@ -64,9 +64,9 @@ public:
 
     /// Works off a request on top of the earlier ones. After an error, this object must not be used any more.
     Status apply(const RepairRequest& request);
-    /// The same for a request with --replica and --partition, in a case that has no copies attached. Later requests see
-    /// what was restored, but not the copies. Refused if they restore nothing.
-    Status restoreFromCopies(const RepairRequest& request);
+    /// The same for a request with --replica and --partition, in one log dir of a case that has no copies attached.
+    /// Later requests see what was restored, but not the copies.
+    Status restoreFromCopies(const RepairRequest& request, std::size_t logDir);
 
     /// The findings after the requests so far, with the names that they have in their log dirs.
     const std::vector<Finding>& findings() const { return findings_; }
@@ -85,7 +85,7 @@ public:
     /// The last request changed logs only by correcting them from their own files.
     bool onlyCorrectedLogs() const { return changedLogFile_ && !restoredOrRemovedBatches_; }
 
-    /// Whether a request so far has copied batches into this replica.
+    /// Whether the last request has copied batches into this replica.
     bool hasCopiedInto(const CaseDir& replica) const { return copiedInto_.contains(replica); }
 
     /// The first reason why a repair was left out in the partition `dir`, or in any if that is empty.
@@ -168,9 +168,6 @@ private:
     /// Returns the changes of this log dir, and creates its overlay at the first call.
     LogDirWork& workOf(std::size_t logDir);
     Settings settingsOf(const CaseDir& dir) const;
-
-    // case_repair_copies.cpp attaches copies for the time of one request.
-    Status applyWithCopiesAttached(const RepairRequest& request, std::size_t logDir);
 
     // case_repair_surveys.cpp reads the replicas that the assessment has not surveyed.
     void surveyLoneReplicas();
@@ -257,7 +254,6 @@ private:
     std::map<std::size_t, LogDirWork> work_;                  // by log dir
     std::map<std::size_t, std::size_t> reviewedChangeCounts_; // by log dir, how many of its file changes were reviewed
     std::set<std::pair<CaseDir, Offset>> changedLogs_;        // the segments whose .log file has changed
-    DirSet copiedInto_;
     std::map<CaseDir, Error> refusals_; // the last of each directory, unless a repair has settled it
     DirSet refusedForFlippedBit_;       // their last restore would have dropped a batch that --restore-bits can save
     /// By partition, the offsets at which only a diverged replica had records. A restore can erase the sign of that.
@@ -268,6 +264,7 @@ private:
     Rules rules_;
     RepairPhase phase_ = RepairPhase::RestoreWithoutLoss; // the one that runs, or whose round is reviewed
     std::set<Attempt> attempts_;
+    DirSet copiedInto_;
     bool restoredOrRemovedBatches_ = false;             // by a restore or a salvage, in any partition
     bool changedLogFile_ = false;                       // in any phase, so also by a correction
     std::set<std::size_t> logDirsThatMayForceRecovery_; // changed by something other than a restore

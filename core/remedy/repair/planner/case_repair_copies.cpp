@@ -1,41 +1,24 @@
 // A case with copies has only the partitions of those copies in view, and only one log dir. The rehearsal of the steps
-// needs the whole case, so here the copies are attached for one request, to one log dir after another.
+// needs the whole case, so here the copies are attached for one request only.
 //
 // case_repair.h explains the rounds, the phases and the members.
 
-#include <algorithm>
+#include <utility>
 
+#include "core/change/preflight.h"
 #include "core/remedy/repair/planner/case_repair.h"
 #include "core/remedy/repair/planner/replica_copies.h"
 
 namespace core {
 
-Status CaseRepair::restoreFromCopies(const RepairRequest& request)
+Status CaseRepair::restoreFromCopies(const RepairRequest& request, std::size_t logDir)
 {
-    std::set<std::size_t> logDirs;
-    DirSet damaged;
-    for (const Finding& finding : findings_) {
-        if (isProblem(finding) && request.partitions.contains(lastName(finding.partition()))) {
-            logDirs.insert(finding.logDir);
-            damaged.insert({finding.logDir, lastName(finding.partition())});
-        }
-    }
-    for (const std::size_t logDir : logDirs) {
-        RETURN_IF_ERROR(applyWithCopiesAttached(request, logDir));
+    const RepairTarget target = targetOfRestore(original_.logDirs()[logDir].directory, request.partitions);
+    Result<Case> withCopies = caseWithCopies(original_, target, request, context_);
+    if (!withCopies) { // a copy that cannot be read must not end the rehearsal of the other repairs
+        return refusalOf(withCopies.error().message());
     }
 
-    if (std::ranges::none_of(damaged, [this](const CaseDir& each) { return hasCopiedInto(each); })) {
-        return refusal().value_or(Error{Errc::Refused, "the copies restore nothing"});
-    }
-    return Done{};
-}
-
-Status CaseRepair::applyWithCopiesAttached(const RepairRequest& request, std::size_t logDir)
-{
-    Result<Case> withCopies = caseWithCopies(original_, {original_.logDirs()[logDir].directory}, request, context_);
-    if (!withCopies) { // they are gone, or are of other partitions than this log dir has
-        return Done{};
-    }
     Case whole = std::exchange(original_, std::move(withCopies).value());
     std::vector<SurveyedPartition> surveysAmongBrokers = std::exchange(surveys_, {});
     ASSIGN_OR_RETURN(current_, caseWithAllChanges());

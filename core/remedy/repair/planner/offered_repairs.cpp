@@ -111,6 +111,11 @@ std::set<std::string> partitionsNeedingReplica(const Assessment& assessment)
     return names;
 }
 
+bool mayNeedCopy(const Finding& finding)
+{
+    return needsReplica(finding) || anyLacksRecords({&finding, 1});
+}
+
 std::vector<const Step*> repairSteps(const Assessment& assessment, const std::function<bool(const Finding&)>& concerns)
 {
     const auto isConcerned = [&](std::size_t incident) {

@@ -33,6 +33,8 @@ bool needsReplica(const AccountRange& range);
 bool needsReplica(const Finding& finding);
 /// The names of the partitions with both. A copy that was sent in part cannot be repaired, and is left out.
 std::set<std::string> partitionsNeedingReplica(const Assessment& assessment);
+/// A problem that a copy of its partition may end.
+bool mayNeedCopy(const Finding& finding);
 
 /// The repairs among the steps, in their order, that serve an incident with such a finding.
 std::vector<const Step*> repairSteps(const Assessment& assessment, const std::function<bool(const Finding&)>& concerns);

@@ -20,6 +20,7 @@
 #include "core/remedy/repair/plan_changes.h"
 #include "core/remedy/repair/planner/assess_for_repair.h"
 #include "core/remedy/repair/planner/case_repair.h"
+#include "core/remedy/repair/planner/replica_copies.h"
 #include "core/remedy/repair/planner/vanished_partitions.h"
 
 namespace core {
@@ -69,33 +70,11 @@ std::map<std::size_t, std::set<std::string>> replicasThatLackRecords(const Asses
     return lacking;
 }
 
-/// Returns the paths of the other replicas in the case that have what this one lacks.
-std::set<std::string> pathsOfHelpfulPeers(const Assessment& assessment, const CaseDir& replica)
-{
-    std::set<std::string> paths;
-    for (const SurveyedPartition& surveyed : assessment.replicas) {
-        if (surveyed.partition.name != replica.name) {
-            continue;
-        }
-        for (std::size_t i = 0; i < surveyed.comparison.needs.size(); ++i) {
-            if (surveyed.partition.replicas[i].logDir != replica.logDir) {
-                continue;
-            }
-            for (const ReplicaFill& fill : surveyed.comparison.needs[i].fills) {
-                paths.insert(diskPathOfPartition(*surveyed.files[fill.source].files.directory, replica.name));
-            }
-        }
-    }
-    return paths;
-}
-
 /// Plans the restore of the partition dirs `dirs` in one log dir from the copies of the request.
 Result<RequestedPlan> planLogDirWithCopies(const Case& files, const Assessment& assessment, std::size_t logDir,
                                            const std::set<std::string>& dirs, RepairRequest request,
                                            const RunContext& context, const RepairEvents& events)
 {
-    // A plan with --replica takes batches only from that list. So the replicas on the other brokers of the case are
-    // added to the list if they can help. Otherwise the plan could give up records that one of them has.
     for (const std::string& dir : dirs) {
         std::ranges::copy(pathsOfHelpfulPeers(assessment, {logDir, dir}), std::back_inserter(request.replicas));
     }
@@ -103,18 +82,9 @@ Result<RequestedPlan> planLogDirWithCopies(const Case& files, const Assessment& 
     // The request is now for this log dir alone, so it gets the settings, metadata and other disks of its broker.
     request.start = files.contextOf(logDir);
 
-    // Copies are matched with partitions by the names of their directories. Only if the target is a single partition
-    // dir may its copy have any name, such as "backup", so that form is preferred. But the plan shows its `seglens
-    // repair PATH`, and an absent directory cannot be that path. An absent partition is therefore selected from its log
-    // dir with --partition, as several are. `namesFromRoot` makes the plan show "orders-0/FILE" in both forms.
-    RepairTarget target{.logDir = files.logDirs()[logDir].directory, .namesFromRoot = true};
-    const std::string& firstDir = *dirs.begin();
-    if (hasPartitionDir(*target.logDir, firstDir) && dirs.size() == 1) {
-        target.dirs = {firstDir};
-        request.partitions.clear();
-    } else {
-        request.partitions = dirs;
-    }
+    RepairTarget target = targetOfRestore(files.logDirs()[logDir].directory, dirs);
+    target.namesFromRoot = true; // the plan shows "orders-0/FILE" in both forms
+    request.partitions = target.dirs.empty() ? dirs : std::set<std::string>();
     return planRepair(files, std::move(target), request, context, events);
 }
 

@@ -188,6 +188,36 @@ std::set<std::string> absentDirsToCreate(const Case& files, std::size_t logDir, 
 
 } // namespace
 
+RepairTarget targetOfRestore(const std::shared_ptr<const Directory>& logDir, const std::set<std::string>& dirs)
+{
+    if (dirs.size() == 1) {
+        if (const auto entry = logDir->find(*dirs.begin()); entry && entry.value()) {
+            return {logDir, {*dirs.begin()}};
+        }
+    }
+    return {logDir};
+}
+
+std::set<std::string> pathsOfHelpfulPeers(const Assessment& assessment, const CaseDir& replica)
+{
+    std::set<std::string> paths;
+    for (const SurveyedPartition& surveyed : assessment.replicas) {
+        if (surveyed.partition.name != replica.name) {
+            continue;
+        }
+        for (std::size_t i = 0; i < surveyed.comparison.needs.size(); ++i) {
+            if (surveyed.partition.replicas[i].logDir != replica.logDir) {
+                continue;
+            }
+            for (const ReplicaFill& fill : surveyed.comparison.needs[i].fills) {
+                const Directory& logDir = *surveyed.files[fill.source].files.directory;
+                paths.insert(joinPath(logDir.diskPath().value_or(""), replica.name));
+            }
+        }
+    }
+    return paths;
+}
+
 Result<Case> caseWithCopies(const Case& original, const RepairTarget& target, const RepairRequest& request,
                             const RunContext& context)
 {

@@ -14,6 +14,7 @@
 #include "core/change/executor.h"
 #include "core/diagnosis/adoption/log_dir_names.h"
 #include "core/diagnosis/incidents/incident_text.h"
+#include "core/remedy/repair/planner/replica_copies.h"
 #include "core/remedy/steps/command_lines/fix_advice.h"
 #include "core/remedy/steps/command_lines/new_log_dirs.h"
 
@@ -358,6 +359,22 @@ Command CaseCommands::repair(const RepairRequest& request) const
     std::set<std::string> named;
     std::erase_if(all, [&named](const std::string& path) { return !named.insert(path).second; });
     return repairCommand(request, all).addOptions(peerCopyWordsOfRepair(case_) + backupWords());
+}
+
+Command restoreCommand(RepairRequest request, const CaseLogDir& logDir, std::vector<std::string> paths)
+{
+    if (const RepairTarget target = targetOfRestore(logDir.directory, request.partitions); !target.dirs.empty()) {
+        paths.front() = joinPath(paths.front(), target.dirs.front());
+        request.partitions.clear();
+    }
+    return repairCommand(request, paths);
+}
+
+Command CaseCommands::restore(const RepairRequest& request, std::size_t logDir) const
+{
+    std::vector<std::string> all{pathOfLogDir(logDir)};
+    std::ranges::remove_copy(case_.evidence().paths, std::back_inserter(all), kStandardInputPath);
+    return restoreCommand(request, case_.logDirs()[logDir], std::move(all)).addOptions(backupWords());
 }
 
 Command CaseCommands::restoreFromCopy(const Finding& finding, const std::string& path) const

@@ -62,6 +62,8 @@ public:
     RepairRequest request() const;
     /// Returns the `seglens repair` that makes this request.
     Command repair(const RepairRequest& request) const;
+    /// The same for a request with copies, whose command takes only one directory.
+    Command restore(const RepairRequest& request, std::size_t logDir) const;
     /// Returns the `seglens repair` that restores the finding's partition from the copy at this path. Without one, the
     /// command has the placeholder COPY.
     Command restoreFromCopy(const Finding& finding, const std::string& path = {}) const;
@@ -86,6 +88,10 @@ private:
     std::optional<Release> upgrade_;
     std::map<std::size_t, std::string> movedTo_; // by log dir
 };
+
+/// Returns the `seglens repair` for a request with copies. `paths` begin with that of the log dir, and have no other
+/// data.
+Command restoreCommand(RepairRequest request, const CaseLogDir& logDir, std::vector<std::string> paths);
 
 Command withPartitionOptions(Command command, const std::set<std::string>& partitions);
 

@@ -103,9 +103,14 @@ Text repairMethodsPhrase(const std::vector<RepairPart>& parts)
 
 } // namespace
 
-std::string shortNameOfCopy(const std::string& path)
+std::string placeholderOfCopy(std::size_t index, std::size_t count)
 {
-    return joinPath(lastName(parentPath(path)), lastName(path));
+    return count == 1 ? "COPY" : "COPY_" + std::to_string(index + 1);
+}
+
+Text addedCopyPhrase(const std::string& path)
+{
+    return sentence(TR("the added copy %1"), {arg::path(lastName(path))});
 }
 
 Text act::wordsOf(const RunRepair& repair, const Wording& wording)

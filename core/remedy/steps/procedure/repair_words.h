@@ -29,8 +29,10 @@ struct RepairPart {
     Text how = {};                      // likewise
 };
 
-/// A copy has the name of its partition, so the folder above tells it from the replica: "backup/orders-0".
-std::string shortNameOfCopy(const std::string& path);
+/// "COPY", or "COPY_2" for the second of several.
+std::string placeholderOfCopy(std::size_t index, std::size_t count);
+/// "the added copy orders-0". It does not tell where the user keeps it.
+Text addedCopyPhrase(const std::string& path);
 
 namespace act {
 

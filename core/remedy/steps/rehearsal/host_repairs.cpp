@@ -148,15 +148,25 @@ bool getsBatchesOfPeers(const SurveyedPartition& surveyed, std::size_t logDir)
     return false;
 }
 
+/// Names a path of --replica without telling where the user keeps it.
+Text nameOfCopy(const std::string& path, const Case& subject)
+{
+    for (const CaseLogDir& logDir : subject.logDirs()) {
+        const std::optional<std::int32_t> node = subject.brokers()[logDir.broker].nodeId;
+        if (node && logDir.directory->diskPath() == parentPath(path)) {
+            return sentence(TR("%1 (%2)"), {arg::path(lastName(path)), nodesPhrase({*node})});
+        }
+    }
+    return addedCopyPhrase(path);
+}
+
 /// The added copies are on this machine, and nobody knows yet where they will be on the host.
-void askForCopiesOnHost(Action& step, RepairRequest& request)
+void askForCopiesOnHost(Action& step, RepairRequest& request, const Case& subject)
 {
     std::vector<Text> meanings;
     for (std::string& path : request.replicas) {
-        const std::string placeholder =
-            request.replicas.size() == 1 ? "COPY" : fmt::format("COPY_{}", meanings.size() + 1);
-        meanings.push_back(
-            sentence(TR("%1 stands for %2"), {arg::name(placeholder), arg::path(shortNameOfCopy(path))}));
+        const std::string placeholder = placeholderOfCopy(meanings.size(), request.replicas.size());
+        meanings.push_back(sentence(TR("%1 stands for %2"), {arg::name(placeholder), nameOfCopy(path, subject)}));
         path = placeholder;
     }
     step.caveats.emplace_back(caveat::kBringCopies.with({arg::text(listPhrase(meanings, meanings.size()))}));
@@ -314,9 +324,9 @@ private:
     }
 
     /// Returns the paths that the command reads. Kafka's defaults need no file, which spares a placeholder.
-    std::vector<std::string> paths() const
+    std::vector<std::string> paths(std::vector<std::string> logDirs) const
     {
-        std::vector<std::string> all = origin_.logDirs;
+        std::vector<std::string> all = std::move(logDirs);
         if (all.empty()) {
             all.emplace_back(kLogDirPlaceholder);
         }
@@ -336,6 +346,12 @@ private:
             all.push_back(origin_.logsPath);
         }
         return all;
+    }
+
+    Command restoreOnHost(const RepairRequest& request) const
+    {
+        const std::size_t logDir = changes_.partitions.begin()->second; // such a request changes only one
+        return restoreCommand(request, case_.logDirs()[logDir], paths({logDirOnHost(origin_, logDir)}));
     }
 
     RepairRequest requestFor(const CommandNeeds& needs) const
@@ -415,8 +431,9 @@ private:
         }
 
         RepairRequest request = requestFor(needs);
-        if (step.role == StepRole::UsesAddedCopies) {
-            askForCopiesOnHost(step, request);
+        const bool usesAddedCopies = step.role == StepRole::UsesAddedCopies;
+        if (usesAddedCopies) {
+            askForCopiesOnHost(step, request, case_);
         }
         const bool wasTriedForAllHosts = !isLoneBroker();
         if (namesPartitions) {
@@ -441,7 +458,8 @@ private:
             boundRequest(request, lossesIn(partitions));
         }
 
-        Command command = repairCommand(request, paths()).addOptions(needs.topicSettings);
+        Command command = usesAddedCopies ? restoreOnHost(request) : repairCommand(request, paths(origin_.logDirs));
+        command.addOptions(needs.topicSettings);
         if (!needs.sources.empty()) {
             command.add("--as-peers");
         }

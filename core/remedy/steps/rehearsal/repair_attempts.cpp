@@ -15,6 +15,7 @@
 #include <functional>
 
 #include "core/diagnosis/catalogue/named_facts.h"
+#include "core/remedy/steps/rehearsal/added_copies.h"
 
 namespace core {
 
@@ -45,42 +46,6 @@ std::set<std::string> partitionsOfGroup(const RepairTrials& trials, const Candid
         }
     }
     return partitions;
-}
-
-// The commands that restore from the backups which the user has added. Only a rehearsal shows what those have. Without
-// one, the steps ask for a copy as if there were none.
-
-void offerWithCopies(RepairTrials& trials, RepairRequest request, const CandidateGroup& group)
-{
-    std::set<std::string> paths;
-    for (const RepairCandidate* const candidate : group) {
-        const std::string partition = lastName(trials.problems().fixOf(*candidate).partition());
-        const std::vector<std::string>& copies = trials.options().copies.at(partition);
-        request.partitions.insert(partition);
-        paths.insert(copies.begin(), copies.end());
-    }
-    request.replicas.assign(paths.begin(), paths.end());
-    if (trials.isRehearsed()) {
-        trials.offer(request, group);
-    }
-}
-
-void attemptCompleteCopies(RepairTrials& trials)
-{
-    RepairRequest request = trials.commands().request();
-    request.lossless = true;
-    offerWithCopies(trials, std::move(request), trials.withCopies());
-}
-
-void attemptPartialCopies(RepairTrials& trials)
-{
-    CandidateGroup group = trials.withCopies();
-    std::erase_if(group, [&trials](const RepairCandidate* each) {
-        return !(each->mayLose || each->mustLose) || !trials.problems().remains(trials.problems().fixOf(*each));
-    });
-    RepairRequest request = trials.commands().request();
-    request.acceptLoss = true;
-    offerWithCopies(trials, std::move(request), group);
 }
 
 // The one lossless command, which covers all that it can.

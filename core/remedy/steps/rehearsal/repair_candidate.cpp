@@ -9,8 +9,7 @@ namespace core {
 
 bool mayGainFromCopy(const Finding& finding, const AssessOptions& options)
 {
-    return options.copies.contains(lastName(finding.partition())) &&
-           (needsReplica(finding) || anyLacksRecords({&finding, 1}));
+    return options.copies.contains(lastName(finding.partition())) && mayNeedCopy(finding);
 }
 
 bool hasRepair(const Finding& finding)

@@ -160,7 +160,7 @@ Actions exportsOfOutdatedLogs(const OffsetsByPartition& removals, const Assessme
 
 /// A candidate of the group, as it was before the command.
 struct RepairTrials::Member {
-    const RepairCandidate* candidate = nullptr;
+    RepairCandidate* candidate = nullptr;
     std::vector<const Finding*> openBefore;
     std::size_t decisiveBefore = 0;
 };
@@ -187,25 +187,26 @@ void RepairTrials::beginRehearsal(const RunContext& context, const RepairEvents&
     repaired_.emplace(case_, assessment_, CaseRepair::Scope::Rehearsal, context, events);
 }
 
-CandidateGroup RepairTrials::withCopies()
+CandidateGroup RepairTrials::withCopiesOf(const std::set<std::string>& partitions)
 {
     CandidateGroup group;
     for (RepairCandidate& candidate : candidates_) {
-        if (!candidate.gainsFromCopy && mayGainFromCopy(problems_.fixOf(candidate), options_)) {
+        const Finding& fix = problems_.fixOf(candidate);
+        if (partitions.contains(lastName(fix.partition())) && mayGainFromCopy(fix, options_)) {
             group.push_back(&candidate);
         }
     }
     return group;
 }
 
-void RepairTrials::offer(const RepairRequest& request, const CandidateGroup& group)
+void RepairTrials::offer(const RepairRequest& request, const CandidateGroup& group, std::size_t logDirOfCopies)
 {
     if (group.empty()) {
         return;
     }
 
     std::vector<Member> members;
-    for (const RepairCandidate* const candidate : group) {
+    for (RepairCandidate* const candidate : group) {
         members.push_back({.candidate = candidate,
                            .openBefore = problems_.of(*candidate),
                            .decisiveBefore = problems_.countDecisive(*candidate)});
@@ -214,7 +215,7 @@ void RepairTrials::offer(const RepairRequest& request, const CandidateGroup& gro
 
     // There are three cases: the rehearsal gives a new state, the planner refuses, or there is no rehearsal. Behind
     // this block, `after` is set exactly if the command was rehearsed.
-    std::optional<CaseRepair> after = isRehearsed() ? rehearse(request, group) : std::nullopt;
+    std::optional<CaseRepair> after = isRehearsed() ? rehearse(request, group, logDirOfCopies) : std::nullopt;
     Text loss;
     std::vector<LostRange> lost;
     if (after) {
@@ -227,16 +228,19 @@ void RepairTrials::offer(const RepairRequest& request, const CandidateGroup& gro
         loss = assumedLoss(request, group);
     }
 
+    // A copy helps even if the problem remains, because fewer records are lost.
     const bool usesCopies = !request.replicas.empty();
-    if (after && usesCopies) {
-        noteGainsFromCopies(group, *after);
-    }
+    const auto gainsFromCopy = [&](const Member& member) {
+        return after &&
+               after->hasCopiedInto({logDirOfCopies, lastName(problems_.fixOf(*member.candidate).partition())});
+    };
 
     std::set<std::size_t> incidents;
     // If this command has only corrected logs from their own files, its step says so, and does not speak of a restore.
     RepairEffect effect{.onlyCorrectedLogs = after && after->onlyCorrectedLogs(), .whyNotRehearsed = whyNotRehearsed_};
     for (const Member& member : members) {
-        if (usesCopies ? member.candidate->gainsFromCopy : wasHelped(member)) {
+        if (usesCopies ? gainsFromCopy(member) : wasHelped(member)) {
+            member.candidate->gainsFromCopy = member.candidate->gainsFromCopy || usesCopies;
             incidents.insert(member.candidate->incident);
             const Finding& fix = problems_.fixOf(*member.candidate);
             effect.helped.push_back(
@@ -259,7 +263,7 @@ void RepairTrials::offer(const RepairRequest& request, const CandidateGroup& gro
                 .kind = StepSpec::Repair,
                 .rehearsed = isRehearsed(),
                 .repair = std::make_shared<const RepairRequest>(request),
-                .brokers = brokersOf(members),
+                .brokers = usesCopies ? std::vector{case_.logDirs()[logDirOfCopies].broker} : brokersOf(members),
                 .incidents = {incidents.begin(), incidents.end()},
                 .lost = std::move(lost),
                 .role = usesCopies ? StepRole::UsesAddedCopies : StepRole::None};
@@ -282,14 +286,15 @@ void RepairTrials::offer(const RepairRequest& request, const CandidateGroup& gro
         save.incidents = step.incidents;
         steps_.push_back(std::move(save));
     }
-    addStep(std::move(step), before, after);
+    addStep(std::move(step), before, after, logDirOfCopies);
     if (after) {
         repaired_.emplace(std::move(*after));
     }
 }
 
 /// `before` are the problems before the step's command, and `after` is the state after its rehearsal, if it had one.
-void RepairTrials::addStep(Action step, const std::set<ProblemKey>& before, const std::optional<CaseRepair>& after)
+void RepairTrials::addStep(Action step, const std::set<ProblemKey>& before, const std::optional<CaseRepair>& after,
+                           std::size_t logDirOfCopies)
 {
     step.endsOutage = after && std::ranges::any_of(repaired_->findings(), causesOutage) &&
                       std::ranges::none_of(after->findings(), causesOutage);
@@ -325,7 +330,7 @@ void RepairTrials::addStep(Action step, const std::set<ProblemKey>& before, cons
         boundRequest(bounded, losses);
     }
 
-    Command command = commands_.repair(bounded);
+    Command command = bounded.replicas.empty() ? commands_.repair(bounded) : commands_.restore(bounded, logDirOfCopies);
     if (!after && bounded.acceptLoss && bounded.onlyOffsets.empty()) {
         command.add("--dry-run");
         step.caveats.emplace_back(
@@ -338,10 +343,12 @@ void RepairTrials::addStep(Action step, const std::set<ProblemKey>& before, cons
 /// Returns the state after the request, or nothing if the planner refuses all of it. It also sets each candidate's
 /// `refusal` to why the planner has refused its part, or clears it. That happens even if the command is not offered in
 /// the end, because the steps quote the last refusal.
-std::optional<CaseRepair> RepairTrials::rehearse(const RepairRequest& request, const CandidateGroup& group) const
+std::optional<CaseRepair> RepairTrials::rehearse(const RepairRequest& request, const CandidateGroup& group,
+                                                 std::size_t logDirOfCopies) const
 {
     CaseRepair after = *repaired_;
-    const Status applied = request.replicas.empty() ? after.apply(request) : after.restoreFromCopies(request);
+    const Status applied =
+        request.replicas.empty() ? after.apply(request) : after.restoreFromCopies(request, logDirOfCopies);
     if (!applied) {
         if (applied.error().code != Errc::Refused) {
             throw Error(applied.error());
@@ -394,14 +401,6 @@ bool RepairTrials::wasHelped(const Member& member) const
     return decisive == 0 && problems_.of(*member.candidate).size() < member.openBefore.size();
 }
 
-/// A copy helps even if the problem remains, because fewer records are lost.
-void RepairTrials::noteGainsFromCopies(const CandidateGroup& group, const CaseRepair& after) const
-{
-    for (RepairCandidate* const candidate : group) {
-        candidate->gainsFromCopy = after.hasCopiedInto(ProblemKey::of(problems_.fixOf(*candidate)).location);
-    }
-}
-
 /// Returns the brokers that must be stopped for the command. The members that it has not helped count too, because the
 /// command may still change their files.
 std::vector<std::size_t> RepairTrials::brokersOf(std::span<const Member> members) const
@@ -410,9 +409,6 @@ std::vector<std::size_t> RepairTrials::brokersOf(std::span<const Member> members
     for (const Member& member : members) {
         for (const Finding* const problem : member.openBefore) {
             brokers.insert(case_.logDirs()[problem->logDir].broker);
-        }
-        if (member.candidate->gainsFromCopy) { // missing records are no problem with a repair of its own
-            brokers.insert(case_.logDirs()[problems_.fixOf(*member.candidate).logDir].broker);
         }
     }
     return {brokers.begin(), brokers.end()};

@@ -32,15 +32,15 @@ public:
     const CaseCommands& commands() const { return commands_; }
     /// Returns the candidates that have a repair of their own.
     const CandidateGroup& repairable() const { return repairable_; }
-    /// Returns the candidates that the user's copies may help, and have not helped yet.
-    CandidateGroup withCopies();
+    /// Returns all candidates in these partitions that the user's copies may help.
+    CandidateGroup withCopiesOf(const std::set<std::string>& partitions);
     /// Returns what the steps so far have left.
     const OpenProblems& problems() const { return problems_; }
     std::size_t stepCount() const { return steps_.size(); }
 
     /// Tries the request after the steps so far, and adds its step if it helps a member of the group. Throws Error if
-    /// the rehearsal fails for another reason than a refusal.
-    void offer(const RepairRequest& request, const CandidateGroup& group);
+    /// the rehearsal fails for another reason than a refusal. A request with copies is for one log dir.
+    void offer(const RepairRequest& request, const CandidateGroup& group, std::size_t logDirOfCopies = 0);
 
     /// Gives each problem whose repair the rehearsed steps have made automatic that new repair in problems(). New
     /// leader epochs can do that for a log in tiered storage. Returns whether there is such a problem.
@@ -52,15 +52,16 @@ public:
 private:
     struct Member;
 
-    std::optional<CaseRepair> rehearse(const RepairRequest& request, const CandidateGroup& group) const;
+    std::optional<CaseRepair> rehearse(const RepairRequest& request, const CandidateGroup& group,
+                                       std::size_t logDirOfCopies) const;
     Text assumedLoss(const RepairRequest& request, const CandidateGroup& group) const;
     void assumeRepaired(const CandidateGroup& group);
     bool wasHelped(const Member& member) const;
-    void noteGainsFromCopies(const CandidateGroup& group, const CaseRepair& after) const;
     std::vector<std::size_t> brokersOf(std::span<const Member> members) const;
     std::vector<const Finding*> creditEndedCandidates(const std::set<ProblemKey>& before,
                                                       std::set<std::size_t>& incidents);
-    void addStep(Action step, const std::set<ProblemKey>& before, const std::optional<CaseRepair>& after);
+    void addStep(Action step, const std::set<ProblemKey>& before, const std::optional<CaseRepair>& after,
+                 std::size_t logDirOfCopies);
 
     const Case& case_;
     const Assessment& assessment_;
