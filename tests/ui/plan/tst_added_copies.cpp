@@ -189,7 +189,7 @@ private Q_SLOTS:
         broker.plan();
 
         const QString report = broker.report();
-        QVERIFY2(report.contains(u"repair data/orders-1 --replica COPY --lossless") &&
+        QVERIFY2(report.contains(u"repair data/orders-1 --replica ADDED_COPY --lossless") &&
                      report.contains(u"COPY stands for the added copy orders-1.") && !report.contains(elsewhere.path()),
                  qPrintable(report));
     }
@@ -279,7 +279,7 @@ private Q_SLOTS:
 
         const QString report = broker.report();
         QVERIFY2(report.contains(u"COPY stands for the added copy orders-1") &&
-                     report.contains(u"repair /var/lib/kafka/data/orders-1 --replica COPY --lossless"),
+                     report.contains(u"repair /var/lib/kafka/data/orders-1 --replica ADDED_COPY --lossless"),
                  qPrintable(report));
         QVERIFY(!report.contains(QString::fromStdString(broker.path(""))));
     }

@@ -105,7 +105,7 @@ Text repairMethodsPhrase(const std::vector<RepairPart>& parts)
 
 std::string placeholderOfCopy(std::size_t index, std::size_t count)
 {
-    return count == 1 ? "COPY" : "COPY_" + std::to_string(index + 1);
+    return count == 1 ? "ADDED_COPY" : "ADDED_COPY_" + std::to_string(index + 1);
 }
 
 Text addedCopyPhrase(const std::string& path)

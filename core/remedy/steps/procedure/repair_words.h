@@ -29,7 +29,7 @@ struct RepairPart {
     Text how = {};                      // likewise
 };
 
-/// "COPY", or "COPY_2" for the second of several.
+/// "ADDED_COPY", or "ADDED_COPY_2" for the second of several. COPY is one that the user has yet to find.
 std::string placeholderOfCopy(std::size_t index, std::size_t count);
 /// "the added copy orders-0". It does not tell where the user keeps it.
 Text addedCopyPhrase(const std::string& path);
