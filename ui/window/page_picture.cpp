@@ -40,8 +40,6 @@ void pinPagePicture(Workspace& workspace)
         const QString page = workspace.showsBytesMode() ? QStringLiteral("bytes") : workspace.page();
         pinSelection(workspace.context(), page, view);
     } else {
-        // Any other page can quote a key, foreign text in a segment, or a line of a server log.
-        view.isFreeOfContents = workspace.page() == u"indexes";
         pinView(workspace.context(), {.page = workspace.page()}, view);
     }
 }
