@@ -1,9 +1,10 @@
-// The distribution's Qt is built without the thread sanitizer, which therefore misses that starting a future, finishing
+// The distribution's Qt is built without the thread sanitizer, which therefore misses that starting a task, finishing
 // it and queuing a call order two threads. These wrappers tell it, so that no report has to be suppressed.
 
 #include <QCoreApplication>
 #include <QEvent>
 #include <QFutureInterface>
+#include <QThreadPool>
 
 #include <dlfcn.h>
 
@@ -40,6 +41,42 @@ bool QMetaObject::invokeMethodImpl(QObject* object, QtPrivate::QSlotObjectBase* 
     return callQt<bool>(
         "_ZN11QMetaObject16invokeMethodImplEP7QObjectPN9QtPrivate15QSlotObjectBaseEN2Qt14ConnectionTypeEPv", object,
         slot, type, ret);
+}
+
+/// postToGuiThread() queues its call by a connection.
+QMetaObject::Connection QObject::connectImpl(const QObject* sender, void** signal, const QObject* receiver,
+                                             void** slotPtr, QtPrivate::QSlotObjectBase* slot, Qt::ConnectionType type,
+                                             const int* types, const QMetaObject* senderMetaObject)
+{
+    if (type == Qt::QueuedConnection) {
+        __tsan_release(&queuedCalls);
+    }
+    return callQt<QMetaObject::Connection>(
+        "_ZN7QObject11connectImplEPKS_PPvS1_S3_PN9QtPrivate15QSlotObjectBaseEN2Qt14ConnectionTypeEPKiPK11QMetaObject",
+        sender, signal, receiver, slotPtr, slot, type, types, senderMetaObject);
+}
+
+void QThreadPool::start(std::function<void()> functionToRun, int priority)
+{
+    class Task : public QRunnable {
+    public:
+        explicit Task(std::function<void()> work)
+            : work_(std::move(work))
+        {
+        }
+        void run() override
+        {
+            __tsan_acquire(this);
+            work_();
+        }
+
+    private:
+        std::function<void()> work_;
+    };
+
+    auto* const task = new Task(std::move(functionToRun));
+    __tsan_release(task);
+    start(task, priority);
 }
 
 void QFutureInterfaceBase::reportStarted()

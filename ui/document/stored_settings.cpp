@@ -40,12 +40,14 @@ public:
     {
         const std::scoped_lock lock(mutex_);
         refresh();
+        QVariantMap changed = values_;
         for (const QString& group : removed) {
-            values_.removeIf([&group, below = QString(group + u'/')](QVariantMap::iterator each) {
+            changed.removeIf([&group, below = QString(group + u'/')](QVariantMap::iterator each) {
                 return each.key() == group || each.key().startsWith(below);
             });
         }
-        values_.insert(values);
+        changed.insert(values);
+        values_ = changed;
 
         waiting_.push_back({values, removed});
         if (!std::exchange(writing_, true)) {
@@ -67,10 +69,11 @@ private:
         }
         const QSettings settings;
         folder_ = QFileInfo(settings.fileName()).path();
-        values_.clear();
+        QVariantMap stored;
         for (const QString& key : settings.allKeys()) {
-            values_.insert(key, settings.value(key));
+            stored.insert(key, settings.value(key));
         }
+        values_ = stored;
     }
 
     std::vector<Change> takeWaiting()
@@ -99,6 +102,8 @@ private:
 
     std::mutex mutex_;
     QString folder_;
+    /// Only ever replaced as a whole. Other threads read copies that share its data, and Qt's test of whether they
+    /// still do orders no memory.
     QVariantMap values_;
     std::vector<Change> waiting_;
     bool writing_ = false;

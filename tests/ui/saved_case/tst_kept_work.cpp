@@ -4,8 +4,10 @@
 #include <QDirIterator>
 #include <QMenu>
 #include <QPlainTextEdit>
-#include <QProcess>
 #include <QTreeView>
+
+#include <csignal>
+#include <cstdio>
 
 #include "tests/ui/saved_case/case_user.h"
 #include "ui/document/work_store.h"
@@ -56,6 +58,30 @@ void useSettingsIn(const QString& folder)
         });
         ui::waitForStoredWork();
     }
+}
+
+/// QProcess won't do, because the way it clones aborts the thread sanitizer.
+QByteArray outputOfKilledWriter(const QString& folder, int delayMs)
+{
+    const QString command = u"echo $$; %1='%2' exec '%3' kept_work 2>&1 >/dev/null"_s.arg(
+        QLatin1StringView(kFolderOfKilledWriter), folder, QCoreApplication::applicationFilePath());
+    std::FILE* const pipe = ::popen(qPrintable(command), "r");
+    if (pipe == nullptr) {
+        return {};
+    }
+
+    QByteArray said;
+    bool isKilled = false;
+    for (int byte = std::fgetc(pipe); byte != EOF; byte = std::fgetc(pipe)) {
+        said += static_cast<char>(byte);
+        if (!isKilled && said.endsWith("stored ")) { // Qt may warn of something first
+            QThread::msleep(static_cast<unsigned long>(delayMs));
+            const int process = said.first(said.indexOf('\n')).toInt();
+            isKilled = process > 0 && ::kill(process, SIGKILL) == 0;
+        }
+    }
+    ::pclose(pipe);
+    return said;
 }
 
 /// What `config` says, as Edit > Topic Settings loads it.
@@ -262,24 +288,9 @@ private Q_SLOTS:
     {
         const QTemporaryDir folder;
         useSettingsIn(folder.path());
-        QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-        environment.insert(QLatin1StringView(kFolderOfKilledWriter), folder.path());
-
         for (int round = 0; round < 12; ++round) {
-            QProcess writer;
-            writer.setProcessEnvironment(environment);
-            writer.setReadChannel(QProcess::StandardError);
-            writer.start(QCoreApplication::applicationFilePath(), {u"kept_work"_s});
-            QByteArray said;
-            while (!said.contains("stored ")) { // Qt may warn of something first
-                QVERIFY(writer.waitForReadyRead(60'000));
-                said += writer.readAllStandardError();
-            }
-            QThread::msleep(static_cast<unsigned long>(round)); // so that the kills meet different parts of a write
-            writer.kill();
-            QVERIFY(writer.waitForFinished());
-
-            said += writer.readAllStandardError();
+            // The delays differ, so that the kills meet different parts of a write.
+            const QByteArray said = outputOfKilledWriter(folder.path(), round);
             const int confirmed = said.trimmed().split(' ').last().toInt();
             const auto stored = ui::readStoredWork(u"killed"_s);
             QVERIFY2(confirmed > round && stored && stored.value(), said.constData());
