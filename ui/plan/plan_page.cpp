@@ -1,5 +1,6 @@
 #include "ui/plan/plan_page.h"
 
+#include <QKeyEvent>
 #include <QPainter>
 #include <QProgressBar>
 #include <QScrollBar>
@@ -129,6 +130,16 @@ PlanPage::PlanPage(QWidget* parent)
         body_->ensureVisible(0, files_->viewport()->mapTo(sheet, row.center()).y(), 0, row.height() / 2);
     });
     layColumn(this, {heading, {panes_, 1}, buildFooter()});
+
+    // The focus begins on the page itself, which is outside the part that scrolls.
+    onKey(this, [bar = body_->verticalScrollBar()](const QKeyEvent& key) {
+        const bool turnsPage = key.key() == Qt::Key_PageDown || key.key() == Qt::Key_PageUp;
+        if (turnsPage) {
+            bar->triggerAction(key.key() == Qt::Key_PageDown ? QScrollBar::SliderPageStepAdd
+                                                             : QScrollBar::SliderPageStepSub);
+        }
+        return turnsPage;
+    });
 
     afterRestyle(this, [this] {
         replaceBands();

@@ -1,6 +1,9 @@
 // Every task can be done by keyboard, in the order of the screen.
 #include <QAbstractButton>
 #include <QButtonGroup>
+#include <QScrollArea>
+#include <QScrollBar>
+#include <QSplitter>
 
 #include "tests/ui/window_bench.h"
 #include "ui/document/jobs.h"
@@ -190,6 +193,22 @@ private Q_SLOTS:
         const QString way = names.join(u' ');
         QVERIFY2(way.contains(QRegularExpression(u"plan.addReplica .*plan.export .*plan.execute"_s)), qPrintable(way));
         expectTabOrder(bench.window(), u"plan"_s);
+    }
+
+    void pageDownScrollsAPlanThatHasJustOpened()
+    {
+        test::WindowBench bench;
+        QVERIFY(QFile::remove(bench.orders() + u"/00000000000000000554.log"_s));
+        bench.open(bench.orders());
+        bench.workspace().pages().planRepairOf({});
+        waitUntilQuiet(bench.window());
+
+        // Whether this plan is higher than the window depends on the fonts.
+        auto* const body = bench.workspace().view(u"plan"_s)->findChild<QSplitter*>()->findChild<QScrollArea*>();
+        body->widget()->setMinimumHeight(3 * bench.window().height());
+        QTRY_VERIFY(body->verticalScrollBar()->maximum() > 0);
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_PageDown);
+        QVERIFY(body->verticalScrollBar()->value() > 0);
     }
 
     void anOpenTransactionLeadsToItsPage()
