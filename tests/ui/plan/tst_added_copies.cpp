@@ -264,7 +264,7 @@ private Q_SLOTS:
         QVERIFY2(!report.contains(u"--accept-loss"), qPrintable(report));
 
         followRepairsOf(report, folder.path());
-        for (const std::string broker : {"1", "2", "3"}) {
+        for (const char* const broker : {"1", "2", "3"}) {
             QVERIFY(test::logsIn(root + "/c/kafka-" + broker + "/orders-1") == test::logsIn(root + "/whole"));
         }
     }
