@@ -137,7 +137,9 @@ class TestSwitching : public QObject {
             const auto at = std::mismatch(line.begin(), line.end(), wanted).first;
             if (at != line.end()) {
                 const QWidget* const child = window.childAt(static_cast<int>(at - line.begin()), y);
-                if (child == nullptr || !child->inherits("QLineEditIconButton")) { // Qt fades that one in
+                const bool fadesIn = child != nullptr && child->inherits("QLineEditIconButton");
+                const bool showsFreeSpace = child != nullptr && child->parent()->objectName() == u"balance";
+                if (!fadesIn && !showsFreeSpace) { // other tests write to the same disk
                     stale.insert(child != nullptr ? child : &window);
                 }
             }
