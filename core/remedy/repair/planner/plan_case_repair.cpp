@@ -27,12 +27,6 @@ namespace core {
 
 namespace {
 
-bool hasPartitionDir(const Directory& logDir, const std::string& dir)
-{
-    const auto entry = logDir.find(dir);
-    return entry && entry.value();
-}
-
 /// Tells whether --partition may name `dir`. A replica whose directory is gone counts too, since it has a finding.
 bool caseHasPartition(const Case& files, const Assessment& assessment, const std::string& dir)
 {
@@ -44,12 +38,6 @@ bool caseHasPartition(const Case& files, const Assessment& assessment, const std
     const auto isAboutIt = [&dir](const Finding& finding) { return lastName(finding.partition()) == dir; };
     return std::ranges::any_of(files.logDirs(), hasItInView) ||
            (!dir.empty() && std::ranges::any_of(assessment.findings, isAboutIt));
-}
-
-/// Returns the path of a partition dir as --replica would name it.
-std::string diskPathOfPartition(const Directory& logDir, const std::string& dir)
-{
-    return joinPath(logDir.diskPath().value_or(""), dir);
 }
 
 /// Returns the partition dirs that lack records or are absent, by log dir.

@@ -188,12 +188,21 @@ std::set<std::string> absentDirsToCreate(const Case& files, std::size_t logDir, 
 
 } // namespace
 
+bool hasPartitionDir(const Directory& logDir, const std::string& dir)
+{
+    const auto entry = logDir.find(dir);
+    return entry && entry.value();
+}
+
+std::string diskPathOfPartition(const Directory& logDir, const std::string& dir)
+{
+    return joinPath(logDir.diskPath().value_or(""), dir);
+}
+
 RepairTarget targetOfRestore(const std::shared_ptr<const Directory>& logDir, const std::set<std::string>& dirs)
 {
-    if (dirs.size() == 1) {
-        if (const auto entry = logDir->find(*dirs.begin()); entry && entry.value()) {
-            return {logDir, {*dirs.begin()}};
-        }
+    if (dirs.size() == 1 && hasPartitionDir(*logDir, *dirs.begin())) {
+        return {logDir, {*dirs.begin()}};
     }
     return {logDir};
 }
@@ -210,8 +219,7 @@ std::set<std::string> pathsOfHelpfulPeers(const Assessment& assessment, const Ca
                 continue;
             }
             for (const ReplicaFill& fill : surveyed.comparison.needs[i].fills) {
-                const Directory& logDir = *surveyed.files[fill.source].files.directory;
-                paths.insert(joinPath(logDir.diskPath().value_or(""), replica.name));
+                paths.insert(diskPathOfPartition(*surveyed.files[fill.source].files.directory, replica.name));
             }
         }
     }

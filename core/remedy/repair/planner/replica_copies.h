@@ -9,6 +9,12 @@
 
 namespace core {
 
+/// False also if the log dir cannot be read.
+bool hasPartitionDir(const Directory& logDir, const std::string& dir);
+
+/// Returns the path of a partition dir as --replica would name it.
+std::string diskPathOfPartition(const Directory& logDir, const std::string& dir);
+
 /// Returns the target for restoring these partition dirs of a log dir. Copies are matched with partitions by the names
 /// of their directories. Only if the target is a single partition dir may its copy have any name, such as "backup", so
 /// that form is preferred. An absent directory cannot be the path of a command, so it is selected from its log dir with

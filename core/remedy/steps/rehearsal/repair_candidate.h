@@ -19,7 +19,7 @@ struct RepairCandidate {
     // and --accept-loss is tried whatever `mayLose` says.
     bool mayLose = true;         // a repair that gives up records may be offered
     bool mustLose = false;       // its corrupt bytes were acknowledged records, and no replica has them
-    bool hasNoOwnRepair = false; // nothing is tried for it, but the repair of another problem may end it
+    bool hasNoOwnRepair = false; // only an added copy is tried for it, but the repair of another problem may end it
 
     // What the rehearsal found.
     bool resolved = false;             // the offered repairs end it
