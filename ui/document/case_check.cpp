@@ -110,9 +110,8 @@ void CaseCheck::followCopies()
 void CaseCheck::advise()
 {
     state_ = CheckState::Advising;
-    const auto adopt = [this, inbox = pass_.inbox,
-                        copies = pass_.options.copies](const core::Result<SharedAssessment>& result) {
-        if (inbox != pass_.inbox || copies != pass_.options.copies) {
+    const auto adopt = [this, inbox = pass_.inbox](const core::Result<SharedAssessment>& result) {
+        if (inbox != pass_.inbox) {
             return;
         }
         state_ = CheckState::Ended;
