@@ -419,10 +419,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln pin(s) are left out. To allow record contents in them, choose “Only in my figures”.</source>
+        <source>%Ln pin(s) are left out, because they can show keys or values.</source>
         <translation>
-            <numerusform>%Ln pin is left out. To allow record contents in it, choose “Only in my figures”.</numerusform>
-            <numerusform>%Ln pins are left out. To allow record contents in them, choose “Only in my figures”.</numerusform>
+            <numerusform>%Ln pin is left out, because it can show keys or values.</numerusform>
+            <numerusform>%Ln pins are left out, because they can show keys or values.</numerusform>
         </translation>
     </message>
 </context>

@@ -33735,6 +33735,34 @@
         <source>the added copy %1</source>
         <translation>已添加的拷贝 %1</translation>
     </message>
+    <message numerus="yes">
+        <source>At least %n records in %1 are lost unless you have a copy, and possibly %2 more.</source>
+        <translation>
+            <numerusform>除非另有拷贝，否则 %1 中至少 %n 条消息已丢失，另有 %2 条可能丢失。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Probably lost</source>
+        <translation>可能已丢失</translation>
+    </message>
+    <message>
+        <source>at least %1, and possibly %2 more</source>
+        <translation>至少 %1，可能另有 %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>about %n records</source>
+        <translation>
+            <numerusform>约 %n 条消息</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 to restore</source>
+        <translation>%1 条待恢复</translation>
+    </message>
+    <message>
+        <source>The records that the steps restore were %1.</source>
+        <translation>这些步骤所恢复的消息%1。</translation>
+    </message>
 </context>
 <context>
     <name>ui::AbsenceCover</name>
@@ -33994,6 +34022,10 @@
     <message>
         <source>No records are lost.</source>
         <translation>没有消息丢失。</translation>
+    </message>
+    <message>
+        <source>The added copy has these records, and the repair plan restores them.</source>
+        <translation>所添加的拷贝中有这些消息，修复方案会恢复它们。</translation>
     </message>
 </context>
 <context>
@@ -34589,6 +34621,18 @@
     <message>
         <source>Time Zo&amp;ne</source>
         <translation>时区(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Add a Bac&amp;kup</source>
+        <translation>添加备份(&amp;K)</translation>
+    </message>
+    <message>
+        <source>&amp;Folder…</source>
+        <translation>文件夹(&amp;F)…</translation>
+    </message>
+    <message>
+        <source>&amp;Archive or Segment…</source>
+        <translation>归档或日志段(&amp;A)…</translation>
     </message>
 </context>
 <context>
@@ -39256,12 +39300,16 @@ Uses Qt %1.</source>
         <translation>“制定修复方案”</translation>
     </message>
     <message>
-        <source>The backup takes %1.</source>
-        <translation>备份占用 %1。</translation>
-    </message>
-    <message>
         <source>Folder</source>
         <translation>文件夹</translation>
+    </message>
+    <message>
+        <source>This plan restores records from the copy, and a second one then repairs %1.</source>
+        <translation>此方案从拷贝恢复消息，之后由第二个方案修复 %1。</translation>
+    </message>
+    <message>
+        <source>Keeping them takes %1.</source>
+        <translation>保留旧文件需占用 %1。</translation>
     </message>
 </context>
 <context>
@@ -39524,10 +39572,6 @@ Uses Qt %1.</source>
         <translation>为整个案例规划</translation>
     </message>
     <message>
-        <source>Add a copy of another replica</source>
-        <translation>添加其他副本的拷贝</translation>
-    </message>
-    <message>
         <source>Archive or segment…</source>
         <translation>归档或日志段…</translation>
     </message>
@@ -39542,6 +39586,10 @@ Uses Qt %1.</source>
     <message>
         <source>Repairing %1</source>
         <translation>正在修复 %1</translation>
+    </message>
+    <message>
+        <source>Add a backup, or a copy of another replica</source>
+        <translation>添加备份或其他副本的拷贝</translation>
     </message>
 </context>
 <context>
@@ -39869,6 +39917,10 @@ Uses Qt %1.</source>
         <source>not found</source>
         <extracomment>a recent path that is no longer there</extracomment>
         <translation>未找到</translation>
+    </message>
+    <message>
+        <source>Lost records: %1</source>
+        <translation>丢失的消息：%1</translation>
     </message>
 </context>
 <context>
@@ -40400,15 +40452,19 @@ Uses Qt %1.</source>
         <source>The command line writes its times in UTC.</source>
         <translation>命令行写出的时间使用 UTC。</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln pin(s) are left out. To allow record contents in them, choose “Only in my figures”.</source>
-        <translation>
-            <numerusform>有 %Ln 个固定项未收入。要允许其中显示消息内容，请选择“仅在我的图中显示”。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The command line writes the report without the copies that you added.</source>
         <translation>命令行生成的报告不计入你添加的拷贝。</translation>
+    </message>
+    <message>
+        <source>Incl&amp;ude</source>
+        <translation>收入(&amp;U)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln pin(s) are left out, because they can show keys or values.</source>
+        <translation>
+            <numerusform>有 %Ln 个固定项可能显示键或值，因此未收入。</numerusform>
+        </translation>
     </message>
 </context>
 <context>

@@ -26,6 +26,7 @@
 #include "ui/document/names.h"
 #include "ui/document/open_question.h"
 #include "ui/document/shown_account.h"
+#include "ui/document/shown_affected.h"
 #include "ui/widgets/section.h"
 #include "ui/widgets/words.h"
 
@@ -270,6 +271,17 @@ void addWritingTimes(Section& section, const core::AccountRange& range)
     }
 }
 
+bool isRestoredByAddedCopy(Document& document, const core::AccountRange& range)
+{
+    const std::shared_ptr<const core::AffectedPartition> records = ShownAffected::of(document).ofReplica();
+    const auto restoresAll = [&range](const core::AffectedEntry& entry) {
+        return commonOffsets(entry.offsets, core::OffsetSet({range.offsets})).empty() ||
+               (core::isLost(entry.state) && entry.after == core::StateAfter::Saved);
+    };
+    return records != nullptr && records->at(range.offsets.from) != nullptr &&
+           std::ranges::all_of(records->entries, restoresAll);
+}
+
 /// `advice` and `known` may be empty.
 Section wayBackSection(const ViewContext& context, const core::AccountRange& range, const QString& advice,
                        const std::optional<core::RangeCause>& known)
@@ -281,6 +293,11 @@ Section wayBackSection(const ViewContext& context, const core::AccountRange& ran
     Section section;
     section.add(AbsenceText::tr("How to get them back"), SectionLine::Style::Subheading);
     section.add(isLoss ? openQuestionLine(document) : QString());
+    if (isRestoredByAddedCopy(context.document, range)) {
+        section.add(AbsenceText::tr("The added copy has these records, and the repair plan restores them."));
+        return section;
+    }
+
     if (known) {
         const core::Repair fix = core::fixesOf(context.checks.assessment().get()).fixOf(*known->fix);
         section.add(advice.isEmpty() ? localized(fix.how) : advice);
@@ -333,13 +350,14 @@ AbsencePanel::AbsencePanel(const ViewContext& context, QWidget* parent, Qt::Orie
         layRow(this, {first_});
     }
 
-    // The end of a check sends both signals. One refresh follows, after the other views have had their turn.
+    // The end of a check sends both signals, and can show the panel. One refresh follows, after the other views have
+    // had their turn.
     auto* const soon = new QTimer(this);
     soon->setSingleShot(true);
     connect(soon, &QTimer::timeout, this, &AbsencePanel::refresh);
     connect(&ShownAccount::of(context.document), &ShownAccount::changed, soon, qOverload<>(&QTimer::start));
     connect(&context.checks, &Checks::assessed, soon, qOverload<>(&QTimer::start));
-    onEvent(this, {QEvent::Show}, [this] { refresh(); });
+    onEvent(this, {QEvent::Show}, [soon] { soon->start(); });
     afterRestyle(this, [this] { refresh(); });
 }
 

@@ -34,6 +34,14 @@ std::optional<core::Problem> storedProblem(const QStringList& stored)
     return problem;
 }
 
+/// `stored`: the certain and the possible records, and whether there can be more.
+core::RecordCount storedCount(const QVariantList& stored)
+{
+    core::RecordCount count(stored.value(0).toLongLong(),
+                            stored.value(2).toBool() ? core::CountBound::AtLeast : core::CountBound::Exact);
+    return count += core::RecordCount(stored.value(1).toLongLong(), core::CountBound::UpTo);
+}
+
 /// As in an array of QSettings.
 QString recentKey(qsizetype index, const char* member)
 {
@@ -52,6 +60,7 @@ QList<RecentEntry> load()
             QDateTime::fromMSecsSinceEpoch(settings.value(recentKey(i, "opened")).toLongLong(), QTimeZone::utc());
         entry.pinned = settings.value(recentKey(i, "pinned")).toBool();
         entry.problem = storedProblem(settings.value(recentKey(i, "problem")).toStringList());
+        entry.lost = storedCount(settings.value(recentKey(i, "lost")).toList());
         entry.whereabouts = settings.value(recentKey(i, "whereabouts")).toMap();
         entry.work = settings.value(recentKey(i, "work")).toString();
         if (!entry.path.isEmpty()) {
@@ -101,6 +110,10 @@ void Recent::keep(QList<RecentEntry> entries)
         settings.insert(recentKey(i, "pinned"), entry.pinned);
         settings.insert(recentKey(i, "whereabouts"), entry.whereabouts);
         settings.insert(recentKey(i, "work"), entry.work);
+        if (const core::RecordCount& lost = entry.lost; lost.count() > 0) {
+            settings.insert(recentKey(i, "lost"),
+                            QVariantList{qint64{lost.certain()}, qint64{lost.possible()}, lost.isOpen()});
+        }
         if (const auto& problem = entry.problem) {
             settings.insert(recentKey(i, "problem"),
                             QStringList{QString::fromStdString(problem->id),
@@ -132,7 +145,7 @@ void Recent::opened(const QString& path)
     keep(std::move(entries));
 }
 
-void Recent::judged(const QString& path, const core::Problem& problem)
+void Recent::judged(const QString& path, const core::Problem& problem, const core::RecordCount& lost)
 {
     QList<RecentEntry> entries = load();
     RecentEntry* entry = find(entries, path);
@@ -140,6 +153,7 @@ void Recent::judged(const QString& path, const core::Problem& problem)
         return; // taken off the list meanwhile
     }
     entry->problem = problem;
+    entry->lost = lost;
     keep(std::move(entries));
 }
 

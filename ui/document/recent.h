@@ -11,6 +11,7 @@
 #include <optional>
 
 #include "core/diagnosis/incidents/verdict.h"
+#include "core/diagnosis/offsets/record_count.h"
 
 namespace ui {
 
@@ -19,6 +20,7 @@ struct RecentEntry {
     QDateTime opened; // UTC
     bool pinned = false;
     std::optional<core::Problem> problem = {}; // headline of the last check, if it had a result
+    core::RecordCount lost = {};               // set if that headline was the total of several problems
     bool missing = false;                      // not kept: looked up when shown
     QVariantMap whereabouts = {};              // where the user left it
     QString work = {};                         // its key in work_store.h; empty: none is stored
@@ -34,7 +36,7 @@ public:
     QList<RecentEntry> entries() const; // pinned ones first
     QString last() const;               // opened last; empty: nothing
     void opened(const QString& path);
-    void judged(const QString& path, const core::Problem& problem);
+    void judged(const QString& path, const core::Problem& problem, const core::RecordCount& lost = {});
     void left(const QString& path, const QVariantMap& whereabouts);
     QVariantMap whereabouts(const QString& path) const;
     void setPinned(const QString& path, bool pinned);

@@ -30,6 +30,12 @@ void Pages::planRepairOf(std::vector<std::string> dirs)
     plan({}, {}, std::move(dirs));
 }
 
+void Pages::planWithCopies(const QStringList& paths)
+{
+    planFix();
+    emit copiesGiven(paths);
+}
+
 void Pages::planDowngrade()
 {
     planRepair({.verb = core::RepairRequest::Verb::Findings, .lossless = true, .downgrade = true});

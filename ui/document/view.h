@@ -54,6 +54,8 @@ public:
     const std::string& repairAim() const { return aim_; }
     /// One plan and one undo for these partition dirs of the case; empty: for all of it.
     void planRepairOf(std::vector<std::string> dirs);
+    /// Opens it on the steps for all problems, with these backups or copies of other replicas added.
+    void planWithCopies(const QStringList& paths);
     /// Adapts meta.properties of the log dir to the chosen Kafka version, along with the lossless repairs.
     void planDowngrade();
     /// Partition dirs of the log dir that the plan page is about; empty: the opened partition.
@@ -100,6 +102,7 @@ signals:
     void showRequested(const QString& viewId);
     void lookupRequested(const ui::GoTarget& target);
     void repairRequested();
+    void copiesGiven(const QStringList& paths);
     void fileWritten(const QString& file, const core::Status& written);
 
 private:

@@ -1,5 +1,7 @@
 #include "ui/plan/kept_copies.h"
 
+#include <QCoreApplication>
+
 #include <algorithm>
 #include <set>
 
@@ -8,8 +10,17 @@
 #include "ui/document/change_work.h"
 #include "ui/document/kept_work.h"
 #include "ui/document/names.h"
+#include "ui/widgets/widgets.h"
 
 namespace ui {
+
+void askForCopies(QWidget& parent, QFileDialog::FileMode mode, const std::function<void(const QStringList&)>& take)
+{
+    const QString title = QCoreApplication::translate("ui::PlanView", "Add a backup, or a copy of another replica");
+    QFileDialog* const dialog = newFileDialog(&parent, title, mode);
+    QObject::connect(dialog, &QFileDialog::filesSelected, &parent, take);
+    dialog->open();
+}
 
 void keepCopies(const Document& document, const core::PlanSummary& plan, const std::vector<std::string>& copies)
 {

@@ -1,8 +1,10 @@
 #pragma once
-// The copies of other replicas that the user has added to a plan stay with the case.
+// The backups and copies of other replicas that the user adds to a plan stay with the case.
 //
 // A copy is kept for the partitions that it restores, and used only while one of them lacks records. A plan with copies
 // repairs nothing else, and takes a single copy for one of its own partition, so it must not get any others.
+
+#include <QFileDialog>
 
 #include <functional>
 #include <span>
@@ -15,6 +17,8 @@
 namespace ui {
 
 class Document;
+
+void askForCopies(QWidget& parent, QFileDialog::FileMode mode, const std::function<void(const QStringList&)>& take);
 
 /// The plan was made with `copies`.
 void keepCopies(const Document& document, const core::PlanSummary& plan, const std::vector<std::string>& copies);

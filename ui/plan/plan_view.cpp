@@ -17,6 +17,7 @@
 #include "ui/document/names.h"
 #include "ui/document/open_question.h"
 #include "ui/document/preferences.h"
+#include "ui/plan/kept_copies.h"
 #include "ui/plan/plan_files.h"
 #include "ui/plan/plan_page.h"
 #include "ui/plan/plan_strips.h"
@@ -103,6 +104,7 @@ void PlanView::connectDocument()
 {
     Document& document = context_.document;
     connect(&context_.pages, &Pages::repairRequested, this, &PlanView::startAnew);
+    connect(&context_.pages, &Pages::copiesGiven, this, &PlanView::addCopies);
     connect(&document, &Document::glanceReady, this, &PlanView::takeGlance);
     connect(&document, &Document::filesChanged, this, &PlanView::checkNow);
     connect(&context_.preferences, &Preferences::changed, this, &PlanView::checkNow); // of the backup folder
@@ -220,6 +222,8 @@ void PlanView::refresh()
     const Document& document = context_.document;
     facts_.subject = subjectName();
     facts_.broker = brokerName();
+    const std::set<std::string> later = partitionsOfNextPlan();
+    facts_.leftToNextPlan = later.empty() ? QString() : localized(core::partitionDirsPhrase(later));
     facts_.backupRoot = backupRootOf(context_.preferences);
     facts_.question = openQuestionLine(document);
     facts_.answers = openQuestionOf(document);
@@ -342,9 +346,7 @@ void PlanView::press(PlanButton button)
 void PlanView::offerCopySources()
 {
     const auto browse = [this](QFileDialog::FileMode mode) {
-        QFileDialog* const dialog = newFileDialog(this, tr("Add a copy of another replica"), mode);
-        connect(dialog, &QFileDialog::filesSelected, this, &PlanView::addCopies);
-        dialog->open();
+        askForCopies(*this, mode, [this](const QStringList& files) { addCopies(files); });
     };
     QMenu* const menu = newPopupMenu(this);
     menu->setObjectName(QStringLiteral("plan.copySources"));

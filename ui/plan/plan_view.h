@@ -79,6 +79,7 @@ private:
     void setCopies(std::vector<std::string> paths);
     void recallCopies();
     bool isLossAdvised() const;
+    std::set<std::string> partitionsOfNextPlan() const;
     void setAcceptsLoss(bool accepts);
     std::string knownTopicId(const core::RepairRequest& request) const;
     void setRepaired(const std::string& partition, bool isRepaired);

@@ -161,7 +161,8 @@ void PlanView::setCopies(std::vector<std::string> paths)
     }
 }
 
-/// A plan never offers to discard records that a copy of the user's is known to restore.
+/// A plan never offers to discard records that a copy of the user's is known to restore. It covers all partitions of
+/// the copies, which can be more than a step gives up records of, so only the user accepts a loss for it.
 void PlanView::recallCopies()
 {
     const SharedAssessment checked = context_.checks.assessment();
@@ -174,7 +175,7 @@ void PlanView::recallCopies()
                (planned.empty() || planned.contains(core::lastName(finding.partition())));
     });
     if (!copies_.empty()) {
-        acceptsLoss_ = isLossAdvised() && (!asked_ || asked_->acceptLoss);
+        acceptsLoss_ = false;
     }
 }
 
@@ -185,6 +186,30 @@ bool PlanView::isLossAdvised() const
         const bool usesCopies = step->role == core::StepRole::UsesAddedCopies;
         return step->repair->acceptLoss && usesCopies == !copies_.empty();
     });
+}
+
+/// The partitions that the steps repair, and into which this plan with its copies restores nothing.
+std::set<std::string> PlanView::partitionsOfNextPlan() const
+{
+    const SharedAssessment checked = context_.checks.assessment();
+    const std::shared_ptr<const core::PlanSummary>& summary = facts_.planned.summary;
+    if (checked == nullptr || summary == nullptr || copies_.empty() || !context_.document.isLogDir()) {
+        return {};
+    }
+
+    std::set<std::string> partitions;
+    for (const core::Step* const step : core::repairSteps(*checked, core::isProblem)) {
+        for (const std::size_t incident : step->incidents) {
+            for (const std::size_t finding : checked->incidents[incident].findings) {
+                partitions.insert(core::lastName(checked->findings[finding].partition()));
+            }
+        }
+    }
+    partitions.erase(""); // the root files
+    for (const core::CopiedBatches& restored : summary->copies) {
+        partitions.erase(restored.partition);
+    }
+    return partitions;
 }
 
 void PlanView::setAcceptsLoss(bool accepts)

@@ -128,6 +128,9 @@ QString whatFollowsThePlan(const PlanFacts& facts)
     if (facts.request.isCopy()) {
         return {};
     }
+    if (!facts.leftToNextPlan.isEmpty()) {
+        return Say::tr("This plan restores records from the copy, and a second one then repairs %1.").arg(facts.leftToNextPlan);
+    }
     return facts.broker.isEmpty()
                ? Say::tr("After the repair, Seglens checks the files again.")
                : Say::tr("After the repair, Seglens checks the files again, and says whether %1 can be started.")
@@ -400,7 +403,9 @@ QString executeText(const PlanFacts& facts)
         return Say::tr("Write copy");
     }
     if (balance.lost.records.count() > 0) {
-        return (balance.discardsRecords ? Say::tr("Discard %1 and repair") : Say::tr("Accept the loss of %1"))
+        // A lossless repair only removes what a crash has left of records, as a start would.
+        const bool discards = balance.discardsRecords && !facts.request.lossless;
+        return (discards ? Say::tr("Discard %1 and repair") : Say::tr("Accept the loss of %1"))
             .arg(recordsText(balance.lost.records));
     }
     if (const std::size_t transactions = facts.planned.summary->transactions.size(); transactions > 0) {
@@ -456,7 +461,7 @@ void wordBackup(const PlanFacts& facts, PlanContent& content)
 
     content.promise = Say::tr("The old files are backed up first, and the repair can be undone");
     content.promiseRest = Say::tr("until the broker writes to them.");
-    content.backup = Say::tr("The backup takes %1.").arg(formatBytes(facts.backupBytes));
+    content.backup = Say::tr("Keeping them takes %1.").arg(formatBytes(facts.backupBytes));
 }
 
 /// Cuts each path down to its last two names, and adds the whole one to `paths`. A command stays as it must be typed.

@@ -81,6 +81,11 @@ void addField(QGridLayout& grid, const QString& label, const char* name, QWidget
     }
 }
 
+int countLeftOutPins(const PinList& pins)
+{
+    return static_cast<int>(std::ranges::count_if(pins.cards(), [](const PinCard* card) { return !card->number(); }));
+}
+
 int widthOfLabels(const QGridLayout& grid)
 {
     int widest = 0;
@@ -110,11 +115,11 @@ ReportDialog::ReportDialog(Document& document, const QString& language, std::vec
     , file_(new QLineEdit(this))
     , command_(new QLineEdit(this))
     , note_(new QLabel(this))
+    , includePins_(new QPushButton(tr("Incl&ude"), this))
     , copy_(new QPushButton(tr("Copy"), this))
     , write_(nullptr)
     , preview_(new ReportPreview(document, this))
 {
-    setWindowTitle(tr("Report on %1").arg(document.title()));
     for (const QString& name : {tr("HTML page"), tr("PDF"), tr("Markdown"), tr("JSON")}) {
         form_->addItem(name);
     }
@@ -178,6 +183,12 @@ ReportDialog::ReportDialog(Document& document, const QString& language, std::vec
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(pins_, &PinList::captionEdited, this, &ReportDialog::refresh);
     connect(pins_, &PinList::contentsWanted, this, [this] { payloads_->setCurrentIndex(kContentsInFigures); });
+    includePins_->setObjectName(QStringLiteral("report.includePins"));
+    includePins_->setAutoDefault(false);
+    connect(includePins_, &QPushButton::clicked, this, [this] {
+        file_->setFocus(); // the button goes
+        payloads_->setCurrentIndex(kContentsInFigures);
+    });
     connect(pins_, &PinList::figureChosen, preview_, &ReportPreview::showFigure);
     connect(&Pins::of(document), &Pins::changed, this, &ReportDialog::refresh);
     refresh();
@@ -228,7 +239,7 @@ void ReportDialog::layOut(QPushButton* choose, QDialogButtonBox* buttons)
     addField(*lower, tr("F&ile"), "report.file", file_, choose);
     addField(*lower, tr("&Command line"), "report.command", command_, copy_);
     lower->setColumnMinimumWidth(0, widthOfLabels(*upper));
-    lower->addWidget(note_, lower->rowCount(), 1, 1, 2);
+    lower->addLayout(layRow(nullptr, {{note_, 1}, includePins_}, {}, scaled(16)), lower->rowCount(), 1, 1, 2);
     note_->setAlignment(Qt::AlignTop);
     note_->setMinimumHeight(2 * note_->fontMetrics().lineSpacing());
 
@@ -395,9 +406,8 @@ QString ReportDialog::warningAbout(const ReportRequest& wanted) const
         sentences << tr("This file already exists and will be replaced.");
     }
 
-    const auto isLeftOut = [](const PinCard* card) { return !card->number(); };
-    if (const auto leftOut = static_cast<int>(std::ranges::count_if(pins_->cards(), isLeftOut)); leftOut > 0) {
-        sentences << tr("%Ln pin(s) are left out. To allow record contents in them, choose “Only in my figures”.", nullptr, leftOut);
+    if (const int leftOut = countLeftOutPins(*pins_); leftOut > 0) {
+        sentences << tr("%Ln pin(s) are left out, because they can show keys or values.", nullptr, leftOut);
     } else if (wanted.payloads) {
         sentences << tr("The report includes record data around each finding.");
     }
@@ -410,7 +420,11 @@ void ReportDialog::refresh()
     if (wanted.file != targetFile_) {
         lookAtTarget(wanted.file);
     }
+    const bool isOfWholeCase = isInReportedCase(document_) && about_->currentIndex() == 0;
+    setWindowTitle(tr("Report on %1").arg(isOfWholeCase ? document_.caseTitle() : document_.title()));
     pins_->setReport(wanted);
+    includePins_->setVisible(countLeftOutPins(*pins_) > 0);
+
     QString note;
     refusal_.clear();
     if (wanted.file.isEmpty()) {

@@ -68,6 +68,7 @@ private:
     QLineEdit* file_;
     QLineEdit* command_;
     QLabel* note_;
+    QPushButton* includePins_;
     QPushButton* copy_;
     QPushButton* write_;
     ReportPreview* preview_;

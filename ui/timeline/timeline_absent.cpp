@@ -92,6 +92,12 @@ const AbsentRange* TimelineScene::absentAt(const QPointF& place) const
 void TimelinePainter::holes(const TimelineBand& band)
 {
     const std::vector<AbsentRange>& all = scene_.data.holes;
+    if (all.empty()) {
+        return;
+    }
+
+    const core::Account& account = *scene_.data.account;
+    const core::PartPhrases phrases(account);
     const auto endOf = [this](const AbsentRange& hole) { return scene_.pixelOf(hole.to); };
     // Holes that end inside the box before them are skipped, so the work depends on the width and not on their number.
     for (auto hole = std::ranges::lower_bound(all, scene_.scale.left(), {}, endOf); hole != all.end();) {
@@ -106,8 +112,7 @@ void TimelinePainter::holes(const TimelineBand& band)
         }
         if (const QRectF room = box.adjusted(4, 0, -4, 0); room.width() > scaled(kGlyph)) {
             const QColor ink = inkOf(hole->fate);
-            const core::Account& account = *scene_.data.account;
-            const QString count = localized(core::partPhrase(account, sumPartOf(account, *hole)));
+            const QString count = localized(phrases.of(sumPartOf(account, *hole)));
             if (!write(room, count, boldFont_, ink, Qt::AlignHCenter)) {
                 write(room, formatCount(hole->to - hole->from), boldFont_, ink, Qt::AlignHCenter);
             }

@@ -58,7 +58,7 @@ Banner::Banner(QWidget* parent)
     , more_(new QLabel(this))
     , button_(newButton(this, "banner.button", [this] { press(&Message::press); }))
     , other_(newButton(this, "banner.other", [this] { press(&Message::pressOther); }))
-    , close_(newIconButton(this, "close", "", [this] { press(nullptr); }))
+    , close_(newIconButton(this, "close", "", [this] { dismiss(); }))
 {
     setObjectName(QStringLiteral("banner"));
     hide();

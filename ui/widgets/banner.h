@@ -42,6 +42,8 @@ public:
     /// Shows this message alone, or none if it has no text.
     void replace(Message message);
     void remove(const QString& id);
+    /// Removes the message that is shown, as its cross does.
+    void dismiss() { press(nullptr); }
     void clear(const QString& exceptId = {});
     QString text() const;
     QPushButton* button() const { return button_; }

@@ -284,8 +284,12 @@ QString addStart(const Document& document, BarContent& bar)
     start.look = std::min(start.look, Look::Loss);
     bar.warning = start.headline;
 
-    // The reason for the objection is often the headline itself.
-    const QString reason = localized(core::phraseOf(sentences.front()).rest);
+    // Beside a total, the figure in the full reason would read as further records. Otherwise that reason is often the
+    // headline itself.
+    const SharedAssessment whole = checks.caseAssessment();
+    const bool followsTotal = whole != nullptr && checks.usesCaseAssessment() && whole->lead.headline.isTotal;
+    const core::Text brief = followsTotal ? core::briefReasonOfHold(*whole) : core::Text();
+    const QString reason = localized(brief.empty() ? core::phraseOf(sentences.front()).rest : brief);
     return bar.words.headline.contains(reason) ? QString() : reason;
 }
 

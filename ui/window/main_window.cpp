@@ -7,6 +7,7 @@
 #include <QDir>
 #include <QEvent>
 #include <QFileInfo>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QLayout>
 #include <QMenuBar>
@@ -781,6 +782,16 @@ void MainWindow::writeReport(const ReportRequest& request)
             return ui::writeReport(source, request, context);
         },
         [this, file = request.file](const core::Status& written) { tellWritten(file, written); });
+}
+
+/// Esc comes here only if no page and no job had a use for it.
+void MainWindow::keyPressEvent(QKeyEvent* event)
+{
+    if (event->matches(QKeySequence::Cancel) && banner_->isVisible()) {
+        banner_->dismiss();
+    } else {
+        QMainWindow::keyPressEvent(event);
+    }
 }
 
 void MainWindow::tellWritten(const QString& file, const core::Status& written)

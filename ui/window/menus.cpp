@@ -41,8 +41,8 @@ const std::array<MenuSpec, 4> kMenus = {{
     {"file",
      QT_TRANSLATE_NOOP("ui::Menus", "&File"),
      {"file.openFolder", "file.openFile", "file.openPaste", "file.recent", kMenuLine, "file.addFiles", "file.addFolder",
-      "file.loadSchemas", "file.reload", kMenuLine, "file.saveCase", "file.report", "file.export", "file.scrub", kMenuLine,
-      "file.newWindow", "file.close", "file.quit"}},
+      "file.addBackup", "file.loadSchemas", "file.reload", kMenuLine, "file.saveCase", "file.report", "file.export",
+      "file.scrub", kMenuLine, "file.newWindow", "file.close", "file.quit"}},
     {"edit",
      QT_TRANSLATE_NOOP("ui::Menus", "&Edit"),
      {"repair.undo", "repair.history", kMenuLine, "edit.copy", "edit.selectAll", kMenuLine, "edit.filter", "go.to",
@@ -60,7 +60,7 @@ const std::array<MenuSpec, 4> kMenus = {{
 /// What More has on every page, below the page's own actions.
 constexpr auto kMoreEntries = std::to_array<const char*>(
     {kMenuLine, "edit.copyPicture", "edit.pin", kMenuLine, "repair.plan", "otherRepairs", "repair.undo", kMenuLine,
-     "file.addFiles", "file.addFolder", "analyse.topicSettings", "analyse.askAgain"});
+     "file.addFiles", "file.addFolder", "file.addBackup", "analyse.topicSettings", "analyse.askAgain"});
 
 void collectMenuActions(const QWidget& menu, QSet<const QAction*>& all)
 {

@@ -2,6 +2,7 @@
 #include <QFileInfo>
 #include <QLocale>
 
+#include "core/diagnosis/answer/loss_cells.h"
 #include "ui/document/start_words.h"
 #include "ui/jobs/job.h"
 #include "ui/widgets/elided_label.h"
@@ -89,8 +90,13 @@ QString RecentModel::lineOf(const RecentEntry& entry) const
         //: a recent path that is no longer there
         return tr("not found");
     }
+    if (!entry.problem) {
+        return whenOf(entry.opened);
+    }
+    const QString lost = localized(core::lossCell({.lost = entry.lost}, core::LossColumn::Lost));
+    const QString verdict = lost.isEmpty() ? wordProblem(*entry.problem) : tr("Lost records: %1").arg(lost);
     //: the last verdict of a recent path, and when it was opened
-    return entry.problem ? tr("%1 · %2").arg(wordProblem(*entry.problem), whenOf(entry.opened)) : whenOf(entry.opened);
+    return tr("%1 · %2").arg(verdict, whenOf(entry.opened));
 }
 
 QVariant RecentModel::data(const QModelIndex& index, int role) const

@@ -140,9 +140,11 @@ void keepRecentInStep(Recent& recent, Document& document)
     };
     QObject::connect(&document, &Document::stageChanged, &recent, noteChange);
     QObject::connect(&Checks::of(document), &Checks::assessed, &recent, [&recent, &document] {
-        if (document.isAsGiven() && document.paths().size() == 1 &&
-            !core::isAllClearOfCopy(Checks::of(document).assessment().get())) {
-            recent.judged(document.path(), Checks::of(document).verdict().problem);
+        const SharedAssessment checked = Checks::of(document).assessment();
+        if (document.isAsGiven() && document.paths().size() == 1 && !core::isAllClearOfCopy(checked.get())) {
+            const bool hasTotal = checked != nullptr && checked->lead.headline.isTotal;
+            recent.judged(document.path(), Checks::of(document).verdict().problem,
+                          hasTotal ? checked->lead.table.total.lost : core::RecordCount());
         }
     });
 }

@@ -21,6 +21,7 @@
 #include "ui/indexes/index_health_panel.h"
 #include "ui/overview/partitions_view.h"
 #include "ui/plan/history_dialog.h"
+#include "ui/plan/kept_copies.h"
 #include "ui/plan/plan_view.h"
 #include "ui/widgets/banner.h"
 #include "ui/widgets/error_words.h"
@@ -70,6 +71,8 @@ RepairActions::RepairActions(MainWindow& window, Preferences& preferences)
         const PartitionsView* const list = window_.overview();
         return onDisk() && (list != nullptr ? list->canPlan() : document().partition() != nullptr);
     });
+    on("file.addBackup.folder", std::bind_front(&RepairActions::askForBackup, this, QFileDialog::Directory), onDisk);
+    on("file.addBackup.files", std::bind_front(&RepairActions::askForBackup, this, QFileDialog::ExistingFiles), onDisk);
     const auto planRebuild = [this] {
         // The files that findings speak of; without any, all: another index may rightly differ from a rebuilt one.
         core::RebuildRequest request = rebuildOfFaulty(Checks::of(document()).findings());
@@ -102,6 +105,21 @@ RepairActions::RepairActions(MainWindow& window, Preferences& preferences)
     on("repair.history", std::bind_front(&RepairActions::showHistory, this), hasPlace);
     on("repair.undo", std::bind_front(&RepairActions::undoLastChange, this),
        [this, hasPlace] { return hasPlace() && !Jobs::of(document()).isWriting() && !isOnFailingDisk(document()); });
+}
+
+/// A plan keeps a backup only for its own partitions, so this one is for all that the user has opened.
+void RepairActions::askForBackup(QFileDialog::FileMode mode)
+{
+    askForCopies(*workspace(), mode, [this](const QStringList& paths) {
+        const auto plan = [&pages = workspace()->pages(), paths] { pages.planWithCopies(paths); };
+        if (document().partition() == nullptr || document().isAsGiven()) {
+            plan();
+            return;
+        }
+        connect(&document(), &Document::glanceReady, workspace(), plan,
+                static_cast<Qt::ConnectionType>(Qt::QueuedConnection | Qt::SingleShotConnection));
+        document().setScope({});
+    });
 }
 
 void RepairActions::showHistory()

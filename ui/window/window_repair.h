@@ -1,6 +1,7 @@
 #pragma once
 // What the repair commands do, and the offer to end an interrupted change. Every action opens a plan or asks first.
 
+#include <QFileDialog>
 #include <QObject>
 
 #include "ui/document/change_work.h"
@@ -19,6 +20,7 @@ public:
 private:
     Workspace* workspace() const { return window_.workspace(); }
     Document& document() const { return workspace()->document(); }
+    void askForBackup(QFileDialog::FileMode mode);
     void showHistory();
     void offerUndoOfPlan();
     void tellOfInterrupted(const InterruptedChange& interrupted);

@@ -63,14 +63,17 @@ Text totalLossSentence(const LossTable& table)
                 {place},
                 lost.count()};
     }
-    if (lost.isOpen()) {
+    if (lost.possible() == 0) {
         return {{TR_N("At least %n records in %1 are lost unless you have a copy."),
                  "At least %n record in %1 is lost unless you have a copy."},
                 {place},
                 lost.certain()};
     }
-    return {{TR_N("At least %n records in %1 are lost unless you have a copy, and up to %2 more."),
-             "At least %n record in %1 is lost unless you have a copy, and up to %2 more."},
+    return {lost.isOpen()
+                ? Sentence{TR_N("At least %n records in %1 are lost unless you have a copy, and possibly %2 more."),
+                           "At least %n record in %1 is lost unless you have a copy, and possibly %2 more."}
+                : Sentence{TR_N("At least %n records in %1 are lost unless you have a copy, and up to %2 more."),
+                           "At least %n record in %1 is lost unless you have a copy, and up to %2 more."},
             {place, arg::count(lost.possible())},
             lost.certain()};
 }

@@ -18,6 +18,7 @@ struct RowOutcomeWords {
 constexpr auto kRowOutcomeWords = std::to_array<RowOutcomeWords>({
     {RowOutcome::Unknown, "", ""},
     {RowOutcome::Lost, "lost", TR("Lost")},
+    {RowOutcome::ProbablyLost, "probably-lost", TR("Probably lost")},
     {RowOutcome::LostButRestSaved, "lost", TR("Lost; the rest is saved")},
     {RowOutcome::LostAndRestAtRisk, "lost", TR("Lost; the rest is still at risk")},
     {RowOutcome::Unreadable, "unreadable", TR("Unreadable on this disk")},
@@ -47,8 +48,11 @@ Text recordCountCell(const RecordCount& records)
     if (records.certain() == 0) {
         return sentence(records.isOpen() ? TR("about %1") : TR("up to %1"), {possible});
     }
-    return records.isOpen() ? sentence(TR("at least %1"), {certain})
-                            : sentence(TR("at least %1, and up to %2 more"), {certain, possible});
+    if (records.possible() == 0) {
+        return sentence(TR("at least %1"), {certain});
+    }
+    return sentence(records.isOpen() ? TR("at least %1, and possibly %2 more") : TR("at least %1, and up to %2 more"),
+                    {certain, possible});
 }
 
 Text unreadByCell(const LossRow& row)

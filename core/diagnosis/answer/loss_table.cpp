@@ -54,7 +54,7 @@ RowOutcome outcomeOfEntry(const AffectedEntry& entry)
             return RowOutcome::Rescued;
         }
         if (entry.state == RecordState::Unproven && entry.after != StateAfter::Removed) {
-            return RowOutcome::Unknown; // the steps first look for them
+            return RowOutcome::ProbablyLost;
         }
         return entry.state == RecordState::Unreadable ? RowOutcome::Unreadable : RowOutcome::Lost;
     }
@@ -72,6 +72,20 @@ RowOutcome outcomeOfEntry(const AffectedEntry& entry)
     const bool wereUnreadable =
         isLost(entry.state) || entry.state == RecordState::Lacked || entry.state == RecordState::Correctable;
     return wereUnreadable ? RowOutcome::Restored : RowOutcome::Saved;
+}
+
+void setTimesAndGroups(LossRow& row, const AffectedPartition& partition, bool (*counts)(const AffectedEntry&))
+{
+    std::vector<DatedSpan> written;
+    std::set<std::string> groups;
+    for (const AffectedEntry& entry : partition.entries) {
+        if (counts(entry)) {
+            std::ranges::copy(entry.written, std::back_inserter(written));
+            groups.insert(entry.groupsBefore.begin(), entry.groupsBefore.end());
+        }
+    }
+    row.setWriteTimes(written);
+    row.unreadBy.assign(groups.begin(), groups.end());
 }
 
 /// The first finding of a problem in one partition.
@@ -339,8 +353,6 @@ RecordCount LossTable::rescuable() const
 LossRow recordsOfRow(const AffectedPartition& partition)
 {
     LossRow row{.partition = partition.name};
-    std::vector<DatedSpan> written;
-    std::set<std::string> groups;
     bool savesAllAtRisk = true;
     bool leavesSomeAtRisk = false;
     bool mayBeWhole = partition.assumesCrash; // a copy of a running broker, or a follower, has such an end too
@@ -365,8 +377,6 @@ LossRow recordsOfRow(const AffectedPartition& partition)
             entry.state == RecordState::Unreadable ? RecordCount(entry.count, CountBound::UpTo) : entry.records();
         row.exportable += entry.state == RecordState::Unverified ? entry.count : 0;
         row.hasDestroyedEnd = row.hasDestroyedEnd || entry.isAboveWatermark;
-        std::ranges::copy(entry.written, std::back_inserter(written));
-        groups.insert(entry.groupsBefore.begin(), entry.groupsBefore.end());
     }
 
     if (row.inCopies.count() > 0 && row.lost.count() > 0) { // the copy has only some
@@ -380,8 +390,7 @@ LossRow recordsOfRow(const AffectedPartition& partition)
     if (partition.openEnd && !mayBeWhole) {
         row.lost += RecordCount(0, CountBound::AtLeast);
     }
-    row.setWriteTimes(written);
-    row.unreadBy.assign(groups.begin(), groups.end());
+    setTimesAndGroups(row, partition, row.lost.count() > 0 ? isInLostColumn : isRestoredFromCopy);
     return row;
 }
 

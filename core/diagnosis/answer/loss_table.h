@@ -17,6 +17,7 @@ using AnswerScope = std::function<bool(std::size_t finding)>;
 enum class RowOutcome : std::uint8_t {
     Unknown, // the steps are not known yet, or decide nothing
     Lost,
+    ProbablyLost,     // the files only suggest the loss, and the steps first look for the records
     LostButRestSaved, // the steps keep those that are at risk
     LostAndRestAtRisk,
     Unreadable,
@@ -42,7 +43,7 @@ struct LossRow {
     bool hasDestroyedEnd = false; // some of `lost` lay above the high watermark at a crash
     RowOutcome outcome = RowOutcome::Unknown;
 
-    // Of the lost records.
+    // Of the lost records, or without any, of those that a copy restores.
     std::optional<TimestampMs> firstWritten = {};
     std::optional<TimestampMs> lastWritten = {};
     std::vector<std::string> unreadBy = {}; // groups; escaped

@@ -69,6 +69,9 @@ const StateAfterRow& namesOf(StateAfter after)
 
 Text recordsPhrase(const RecordCount& records)
 {
+    if (records.isOpen() && records.possible() > 0) { // there can be fewer, and also more
+        return {{TR_N("about %n records"), "about %n record"}, {}, records.count()};
+    }
     constexpr std::array kPatterns{Sentence{TR_N("%n records"), "%n record"},
                                    Sentence{TR_N("up to %n records"), "up to %n record"},
                                    Sentence{TR_N("at least %n records"), "at least %n record"}};

@@ -170,29 +170,6 @@ bool areAllHeldForLackingRecords(const Assessment& assessment)
            std::ranges::count_if(assessment.startFacts->brokers, isHeldAndLacks) == held;
 }
 
-/// Beside the titles of grave problems, the full reason of a hold would repeat one of them, with the figure of a single
-/// partition. Empty if there is no hold, or no title explains it.
-Text briefReasonOfHold(const Assessment& assessment)
-{
-    const Verdict& verdict = assessment.verdict;
-    if (assessment.startPermission.state() != StartState::Unsafe) {
-        return {};
-    }
-    if (verdict.startup.outcome == NextStartup::Outcome::WillNotStart) {
-        return sentence(TR("Startup would fail."));
-    }
-    if (verdict.startup.outcome == NextStartup::Outcome::DirOffline) {
-        return sentence(TR("A log directory would go offline."));
-    }
-    const bool lossLeads =
-        !assessment.incidents.empty() && assessment.incidents.front().first.harm.kind == ProblemHarm::ImminentLoss;
-    if (verdict.problem.severity != Severity::Loss && !lossLeads) {
-        return {};
-    }
-    return sentence(areAllHeldForLackingRecords(assessment) ? TR("Each lacks records that a peer has.")
-                                                            : TR("A start can lose records."));
-}
-
 bool isAnythingWrongIn(const Assessment& assessment)
 {
     // After a repair, no finding is left of the signs that segments were put back.
@@ -247,6 +224,27 @@ StartPermission toldPermission(const Assessment& assessment)
         std::erase_if(told.brokers, [](const BrokerPermission& each) { return each.state() == StartState::Safe; });
     }
     return told;
+}
+
+Text briefReasonOfHold(const Assessment& assessment)
+{
+    const Verdict& verdict = assessment.verdict;
+    if (assessment.startPermission.state() != StartState::Unsafe) {
+        return {};
+    }
+    if (verdict.startup.outcome == NextStartup::Outcome::WillNotStart) {
+        return sentence(TR("Startup would fail."));
+    }
+    if (verdict.startup.outcome == NextStartup::Outcome::DirOffline) {
+        return sentence(TR("A log directory would go offline."));
+    }
+    const bool lossLeads =
+        !assessment.incidents.empty() && assessment.incidents.front().first.harm.kind == ProblemHarm::ImminentLoss;
+    if (verdict.problem.severity != Severity::Loss && !lossLeads) {
+        return {};
+    }
+    return sentence(areAllHeldForLackingRecords(assessment) ? TR("Each lacks records that a peer has.")
+                                                            : TR("A start can lose records."));
 }
 
 std::vector<Text> shownPermission(const Assessment& assessment)

@@ -20,8 +20,12 @@ Text objectionHeadlines(const StartPermission& permission);
 /// Returns the permission of the brokers that an answer with these steps speaks about.
 StartPermission toldPermission(const Assessment& assessment);
 
-/// Returns its sentences for an answer to "what is wrong?". Empty for a fully read case without a problem. If there are
-/// steps, these stand above them, and leave out the safe starts.
+/// Beside the titles of grave problems, the full reason of a hold would repeat one of them, with the figure of a single
+/// partition. Empty if there is no hold, or no title explains it.
+Text briefReasonOfHold(const Assessment& assessment);
+
+/// Returns the permission for an answer to "what is wrong?". Empty for a fully read case without a problem. If there
+/// are steps, its sentences stand above them, and leave out the safe starts.
 std::vector<Text> shownPermission(const Assessment& assessment);
 
 /// Returns what is said of the safe starts below the steps, since that is not the advice. Empty without steps.

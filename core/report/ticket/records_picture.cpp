@@ -81,7 +81,7 @@ struct PaintedRange {
     }
 };
 
-/// The ranges of one replica, worst first. Beside the table of several partitions, what that counts as lost is one.
+/// The ranges of one replica, worst first. Beside the table of several partitions, what that counts together is one.
 std::vector<PaintedRange> paintedRangesOf(const PartitionRecords& records, const ReplicaLane& lane, bool joinsLost)
 {
     std::vector<PaintedRange> ranges;
@@ -97,15 +97,22 @@ std::vector<PaintedRange> paintedRangesOf(const PartitionRecords& records, const
         return each.bound != CountBound::UpTo && each.count >= each.offsets.size();
     };
 
-    OffsetSet lost;
-    bool isLostCounted = true;
-    for (const AffectedEntry& each : records.entries) {
-        if (joinsLost && isInFigure(each, LossFigure::GoneOrCorrupt) && !endsIntact(each.after)) {
-            lost = lost | offsetsOnLane(each, lane);
-            isLostCounted = isLostCounted && isCounted(each);
+    const auto addAsOne = [&](bool areRestored, const char* label) {
+        OffsetSet joined;
+        bool isExact = true;
+        for (const AffectedEntry& each : records.entries) {
+            if (isInFigure(each, LossFigure::GoneOrCorrupt) && endsIntact(each.after) == areRestored) {
+                joined = joined | offsetsOnLane(each, lane);
+                isExact = isExact && isCounted(each);
+            }
         }
+        add(RecordState::Gone, joined, label, isExact);
+    };
+
+    if (joinsLost) {
+        addAsOne(/*areRestored=*/false, TR("%1 lost"));
+        addAsOne(/*areRestored=*/true, TR("%1 to restore"));
     }
-    add(RecordState::Gone, lost, TR("%1 lost"), isLostCounted);
     for (const AffectedEntry& each : records.entries) {
         // The only replica can have given the offsets of a lost end to new records.
         const bool isLostEnd =

@@ -168,9 +168,12 @@ Text writeTimesSentence(const PartitionRecords& partition)
     }
 
     const AffectedEntry& worst = partition.entries.front();
+    const auto staysLost = [](const AffectedEntry& each) { return isLost(each.state) && !endsIntact(each.after); };
     const char* pattern = TR("The affected records were %1.");
-    if (isLost(worst.state)) {
+    if (std::ranges::any_of(partition.entries, staysLost)) {
         pattern = TR("The lost records were %1.");
+    } else if (isLost(worst.state)) {
+        pattern = TR("The records that the steps restore were %1.");
     } else if (partition.entries.size() > 1 || hasUnsimulatedOffsets(worst)) {
         pattern = partition.worstOffsets().size() == 1 ? TR("The record at offset %2 was %1.")
                                                        : TR("The records at offsets %2 were %1.");

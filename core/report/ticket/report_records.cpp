@@ -3,6 +3,7 @@
 #include "core/report/ticket/report_records.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/case/origin.h"
 #include "core/diagnosis/affected/partition_evidence.h"
@@ -49,6 +50,18 @@ void addLanesOfReplicas(PartitionRecords& records, const Report& report, const C
     }
 }
 
+/// Records that a copy restores are not only probably missing.
+AffectedPartition withGapsProvenByCopies(AffectedPartition partition)
+{
+    for (AffectedEntry& entry : std::exchange(partition.entries, {})) {
+        if (entry.state == RecordState::Unproven && entry.after == StateAfter::Saved) {
+            entry.state = RecordState::Gone;
+        }
+        partition.add(std::move(entry));
+    }
+    return partition;
+}
+
 std::vector<PartitionRecords> recordsOfReport(const Report& report, const Case& subject)
 {
     std::vector<PartitionRecords> partitions;
@@ -56,7 +69,7 @@ std::vector<PartitionRecords> recordsOfReport(const Report& report, const Case& 
         // report_story.cpp tells an accepted loss together with its repair.
         std::erase_if(affected.entries, [](const AffectedEntry& each) { return each.state == RecordState::GivenUp; });
         if (!affected.entries.empty()) {
-            partitions.push_back({std::move(affected)});
+            partitions.push_back({withGapsProvenByCopies(std::move(affected))});
         }
     }
     if (partitions.empty() && report.partitions.size() == 1) {

@@ -83,8 +83,12 @@ void TestShellRecent::remembersTheVerdict()
     const core::Problem stored = recent.entries()[0].problem.value();
     QCOMPARE(stored.rating, core::Rating::Loss);
     QCOMPARE(core::headlineOf(stored), core::headlineOf(problem));
+    core::RecordCount total(103, core::CountBound::AtLeast);
+    total += core::RecordCount(3360, core::CountBound::UpTo);
+    recent.judged(u"/a"_s, problem, total);
+    QVERIFY(recent.entries()[0].lost == total);
     recent.judged(u"/a"_s, core::verdictOf({}, {}, {.progress = core::Coverage::Progress::Stopped}).problem);
-    QVERIFY(!recent.entries()[0].problem);
+    QVERIFY(!recent.entries()[0].problem && recent.entries()[0].lost.count() == 0);
     recent.judged(u"/never opened"_s, {});
     QCOMPARE(recent.entries().size(), 1);
 }

@@ -1,6 +1,7 @@
 // A backup that was added to a plan counts in the bar and in the report, whose commands are then followed.
 
 #include <QDir>
+#include <QFileDialog>
 
 #include <fstream>
 
@@ -9,6 +10,7 @@
 #include "tests/support/paths.h"
 #include "tests/ui/plan/repair_case.h"
 #include "tests/ui/run_program.h"
+#include "ui/plan/plan_table.h"
 #include "ui/report/report_work.h"
 #include "ui/window/verdict_bar.h"
 
@@ -99,6 +101,18 @@ public:
         waitForAnswer();
     }
 
+    void addByMenuIn(const QString& partition, const std::string& copy) const
+    {
+        shown_->document().openPartition(partition);
+        waitForAnswer();
+        shown_->window->actions().action(u"file.addBackup.folder"_s)->trigger();
+        auto* const dialog = shown_->window->findChild<QFileDialog*>();
+        emit dialog->filesSelected({QString::fromStdString(path(copy))});
+        dialog->close();
+        waitForAnswer();
+        QCOMPARE(shown_->workspace().page(), u"plan"_s);
+    }
+
     QString headline() const
     {
         shown_->workspace().showPage(u"overview"_s);
@@ -165,6 +179,46 @@ private Q_SLOTS:
         QVERIFY(broker.isLikeBackup("orders-1") && broker.isLikeBackup("orders-2"));
     }
 
+    void theMenuAddsTheBackupToTheWholeCase()
+    {
+        BrokerWithBackup broker;
+        broker.open();
+        broker.addByMenuIn(u"orders-0"_s, "backup");
+        QCOMPARE(broker.plan().executeButton()->text(), u"Restore 3,390 records"_s);
+        QVERIFY(broker.plan().page().content().subtitle.endsWith(u"a second one then repairs orders-0."));
+
+        const QString report = broker.report();
+        QVERIFY2(report.contains(u"orders-2: The records that the steps restore were written") &&
+                     !report.contains(u"Probably missing") && report.contains(u"| 3,360 | 2027-01-03 "),
+                 qPrintable(report));
+    }
+
+    /// The crash has destroyed at least 73 records, the zeros cost 30, and the gap has 3,360 offsets.
+    void noTotalLeavesOutASuspectedGap()
+    {
+        BrokerWithBackup broker;
+        broker.open();
+        QVERIFY(broker.headline().startsWith(
+            u"At least 103 records in 3 partitions are lost unless you have a copy, and possibly 3,360 more."));
+        QVERIFY(broker.report().contains(u"| Total |  | at least 103, and possibly 3,360 more |"));
+        QCOMPARE(broker.plan().executeButton()->text(), u"Discard about 3,463 records and repair"_s);
+    }
+
+    /// Without the metadata log, nothing tells the topic ID.
+    void theBackupCountsBesideAFixByHand()
+    {
+        const BrokerWithBackup broker;
+        std::filesystem::remove_all(broker.path("data/__cluster_metadata-0"));
+        for (const std::string partition : {"orders-0", "orders-1", "orders-2"}) {
+            std::filesystem::remove(broker.path("data/" + partition + "/partition.metadata"));
+        }
+        core::ReportOptions options;
+        options.check.copies = {{"orders-1", {broker.path("backup/orders-1")}}};
+        const auto subject = std::make_shared<const core::Case>(core::openCase({broker.path("data")}, {}, {}));
+        const QString report = markdownOf({subject, {}, options});
+        QVERIFY2(report.contains(u"30 records in orders-1 can be restored from the added copy."), qPrintable(report));
+    }
+
     /// The recent list leads back to the partition, and the rest of the case must not drop out of sight.
     void theNextDayBeginsInAPartition()
     {
@@ -218,7 +272,8 @@ private Q_SLOTS:
         QVERIFY(broker.plan().way().acceptLoss);
 
         broker.open();
-        QVERIFY(broker.plan().way().acceptLoss && broker.plan().way().replicas.size() == 1);
+        QVERIFY(!broker.plan().way().acceptLoss && broker.plan().way().replicas.size() == 1);
+        QVERIFY(broker.plan().page().button(ui::PlanChoice::AcceptLoss)->isVisible());
         const QString report = broker.report();
         QVERIFY2(report.contains(u"--only-offsets 7770-10859") && !report.contains(u"4410-"), qPrintable(report));
         broker.followRepairs();
@@ -287,4 +342,3 @@ private Q_SLOTS:
 
 QTEST_MAIN(TestAddedCopies)
 #include "tst_added_copies.moc"
-#include "ui/plan/plan_table.h"

@@ -269,7 +269,10 @@ private Q_SLOTS:
             dialog.findChild<QAbstractButton*>(u"pins.add"_s)->click();
             QTRY_VERIFY_WITH_TIMEOUT(dialog.pins().cards().size() == 1 && dialog.writeButton()->isEnabled(), 60'000);
             QVERIFY(!dialog.pins().cards().front()->number());
-            dialog.pins().cards().front()->findChild<QAbstractButton*>(u"pin.allow"_s)->click();
+            auto* const include = dialog.findChild<QAbstractButton*>(u"report.includePins"_s);
+            QVERIFY(include->isVisible());
+            include->click();
+            QVERIFY(include->isHidden());
             request = dialog.request();
         });
         QVERIFY(request.contentsInFigures && !request.payloads);

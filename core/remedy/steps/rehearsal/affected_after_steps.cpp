@@ -5,6 +5,7 @@
 #include "core/diagnosis/affected/affected_details.h"
 #include "core/diagnosis/affected/finding_offsets.h"
 #include "core/diagnosis/affected/state_after.h"
+#include "core/diagnosis/answer_types/step_role.h"
 #include "core/remedy/repair/planner/case_repair.h"
 #include "core/remedy/steps/procedure/repair_words.h"
 
@@ -47,11 +48,21 @@ public:
                 repaired_.insert(incident.index);
             }
         }
+        for (const Step& step : assessment.steps) {
+            if (step.role == StepRole::UsesAddedCopies) {
+                restoredFromCopies_.insert(step.incidents.begin(), step.incidents.end());
+            }
+        }
     }
 
     bool repairAll(const PartitionEvidence& evidence, RecordState state) const
     {
         const std::set<std::size_t> incidents = incidentsBehind(evidence, state);
+        // What a copy restores is no longer lost, even if another problem of the partition needs a fix by hand.
+        const auto isRestored = [this](std::size_t incident) { return restoredFromCopies_.contains(incident); };
+        if (isLost(state) && std::ranges::any_of(incidents, isRestored)) {
+            return true;
+        }
         return !incidents.empty() && std::ranges::includes(repaired_, incidents);
     }
 
@@ -86,6 +97,7 @@ private:
     bool hasEmptyBroker_;
     std::map<const Finding*, std::size_t> incidentOf_;
     std::set<std::size_t> repaired_;
+    std::set<std::size_t> restoredFromCopies_;
 };
 
 /// A fetch scans from the previous index entry, so corrupt bytes also hide the intact records up to the next one. As

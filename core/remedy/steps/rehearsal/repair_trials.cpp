@@ -156,6 +156,25 @@ Actions exportsOfOutdatedLogs(const OffsetsByPartition& removals, const Assessme
     return exports;
 }
 
+/// Adds what else is wrong in the case, so that the step does not promise more than its command does.
+void addStateOfCase(RepairEffect& effect, const Assessment& assessment)
+{
+    for (const Incident& occurrence : assessment.verdict.incidents) {
+        if (occurrence.kind == Incident::Kind::Problem) {
+            effect.partitionsWithProblems.insert(lastName(assessment.findings[occurrence.cause].partition()));
+        }
+    }
+    effect.leavesDestroyedEnd = std::ranges::any_of(effect.helped, [&assessment](const HelpedProblem& each) {
+        const AffectedPartition* const own = assessment.verdict.affected().find(lastName(each.fix->partition()));
+        return own != nullptr && !destroyedEndSentence(*own).empty();
+    });
+    for (const AffectedPartition& partition : assessment.verdict.affected().partitions) {
+        effect.hasLossBeside |= std::ranges::any_of(partition.entries, [](const AffectedEntry& each) {
+            return (isLost(each.state) && each.state != RecordState::GivenUp) || each.after == StateAfter::Discarded;
+        });
+    }
+}
+
 } // namespace
 
 /// A candidate of the group, as it was before the command.
@@ -228,21 +247,18 @@ void RepairTrials::offer(const RepairRequest& request, const CandidateGroup& gro
         loss = assumedLoss(request, group);
     }
 
-    // A copy helps even if the problem remains, because fewer records are lost.
     const bool usesCopies = !request.replicas.empty();
-    const auto gainsFromCopy = [&](const Member& member) {
-        return after &&
-               after->hasCopiedInto({logDirOfCopies, lastName(problems_.fixOf(*member.candidate).partition())});
-    };
-
     std::set<std::size_t> incidents;
     // If this command has only corrected logs from their own files, its step says so, and does not speak of a restore.
     RepairEffect effect{.onlyCorrectedLogs = after && after->onlyCorrectedLogs(), .whyNotRehearsed = whyNotRehearsed_};
     for (const Member& member : members) {
-        if (usesCopies ? gainsFromCopy(member) : wasHelped(member)) {
-            member.candidate->gainsFromCopy = member.candidate->gainsFromCopy || usesCopies;
+        const Finding& fix = problems_.fixOf(*member.candidate);
+        // A copy helps even if the problem remains, because fewer records are lost.
+        const bool gainsFromCopy =
+            usesCopies && after && after->hasCopiedInto({logDirOfCopies, lastName(fix.partition())});
+        if (usesCopies ? gainsFromCopy : wasHelped(member)) {
+            member.candidate->gainsFromCopy = member.candidate->gainsFromCopy || gainsFromCopy;
             incidents.insert(member.candidate->incident);
-            const Finding& fix = problems_.fixOf(*member.candidate);
             effect.helped.push_back(
                 {.fix = &fix,
                  .openBefore = member.openBefore,
@@ -267,20 +283,7 @@ void RepairTrials::offer(const RepairRequest& request, const CandidateGroup& gro
                 .incidents = {incidents.begin(), incidents.end()},
                 .lost = std::move(lost),
                 .role = usesCopies ? StepRole::UsesAddedCopies : StepRole::None};
-    for (const Incident& occurrence : assessment_.verdict.incidents) {
-        if (occurrence.kind == Incident::Kind::Problem) {
-            effect.partitionsWithProblems.insert(lastName(assessment_.findings[occurrence.cause].partition()));
-        }
-    }
-    effect.leavesDestroyedEnd = std::ranges::any_of(effect.helped, [this](const HelpedProblem& each) {
-        const AffectedPartition* const own = assessment_.verdict.affected().find(lastName(each.fix->partition()));
-        return own != nullptr && !destroyedEndSentence(*own).empty();
-    });
-    for (const AffectedPartition& partition : assessment_.verdict.affected().partitions) {
-        effect.hasLossBeside |= std::ranges::any_of(partition.entries, [](const AffectedEntry& each) {
-            return (isLost(each.state) && each.state != RecordState::GivenUp) || each.after == StateAfter::Discarded;
-        });
-    }
+    addStateOfCase(effect, assessment_);
     describeRepairStep(step, effect);
     for (Action& save : exportsOfOutdatedLogs(effect.removals, assessment_, commands_)) {
         save.incidents = step.incidents;
