@@ -419,10 +419,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln pin(s) are left out, because they can show keys or values.</source>
+        <source>%Ln pin(s) are left out, because they can show keys, values or local paths.</source>
         <translation>
-            <numerusform>%Ln pin is left out, because it can show keys or values.</numerusform>
-            <numerusform>%Ln pins are left out, because they can show keys or values.</numerusform>
+            <numerusform>%Ln pin is left out, because it can show keys, values or local paths.</numerusform>
+            <numerusform>%Ln pins are left out, because they can show keys, values or local paths.</numerusform>
         </translation>
     </message>
 </context>

@@ -34439,10 +34439,6 @@
         <translation>添加服务端日志、配置或归档(&amp;A)…</translation>
     </message>
     <message>
-        <source>Add a &amp;Broker&apos;s Folder…</source>
-        <translation>添加 broker 的文件夹(&amp;B)…</translation>
-    </message>
-    <message>
         <source>Open Demo Cl&amp;uster</source>
         <translation>打开演示集群(&amp;U)</translation>
     </message>
@@ -34623,16 +34619,20 @@
         <translation>时区(&amp;N)</translation>
     </message>
     <message>
-        <source>Add a Bac&amp;kup</source>
-        <translation>添加备份(&amp;K)</translation>
-    </message>
-    <message>
         <source>&amp;Folder…</source>
         <translation>文件夹(&amp;F)…</translation>
     </message>
     <message>
         <source>&amp;Archive or Segment…</source>
         <translation>归档或日志段(&amp;A)…</translation>
+    </message>
+    <message>
+        <source>Add a Bro&amp;ker&apos;s Folder…</source>
+        <translation>添加 broker 的文件夹(&amp;K)…</translation>
+    </message>
+    <message>
+        <source>Add a &amp;Backup</source>
+        <translation>添加备份(&amp;B)</translation>
     </message>
 </context>
 <context>
@@ -38419,6 +38419,10 @@ Uses Qt %1.</source>
         <source>The change was undone. The files are as they were before it.</source>
         <translation>更改已撤销，文件已恢复原样。</translation>
     </message>
+    <message>
+        <source>Add the folder of another broker</source>
+        <translation>添加另一个 broker 的文件夹</translation>
+    </message>
 </context>
 <context>
     <name>ui::MatchLane</name>
@@ -38836,8 +38840,8 @@ Uses Qt %1.</source>
         <translation>允许在图中显示</translation>
     </message>
     <message>
-        <source>It can show keys or values, which this report hides.</source>
-        <translation>图中可能有键或值，而本报告不显示它们。</translation>
+        <source>It can show keys, values or local paths, which this report hides.</source>
+        <translation>图中可能有键、值或本地路径，而本报告不显示它们。</translation>
     </message>
 </context>
 <context>
@@ -39310,6 +39314,10 @@ Uses Qt %1.</source>
     <message>
         <source>Keeping them takes %1.</source>
         <translation>保留旧文件需占用 %1。</translation>
+    </message>
+    <message>
+        <source>A start before the second plan can lose records.</source>
+        <translation>在第二个方案执行之前启动可能丢失消息。</translation>
     </message>
 </context>
 <context>
@@ -40461,9 +40469,9 @@ Uses Qt %1.</source>
         <translation>收入(&amp;U)</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln pin(s) are left out, because they can show keys or values.</source>
+        <source>%Ln pin(s) are left out, because they can show keys, values or local paths.</source>
         <translation>
-            <numerusform>有 %Ln 个固定项可能显示键或值，因此未收入。</numerusform>
+            <numerusform>有 %Ln 个固定项可能显示键、值或本地路径，因此未收入。</numerusform>
         </translation>
     </message>
 </context>
@@ -42933,6 +42941,14 @@ Uses Qt %1.</source>
     <message>
         <source>This case has its earlier pins and notes, which Report shows.</source>
         <translation>此案例保留了之前的固定项和备注，可在“报告”中查看。</translation>
+    </message>
+    <message>
+        <source>Added to this case: %1</source>
+        <translation>已添加到此案例：%1</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>移除</translation>
     </message>
 </context>
 <context>

@@ -180,6 +180,12 @@ void HelpPage::setContext(const ViewContext* context)
     setMatches(matches_, true);
 }
 
+void HelpPage::focusSearch()
+{
+    search_->setFocus(Qt::ShortcutFocusReason);
+    search_->selectAll();
+}
+
 void HelpPage::explain(const QString& what)
 {
     if (history_.last() != what.trimmed()) {

@@ -30,6 +30,7 @@ public:
     void setContext(const ViewContext* context);
     /// Shows a topic, search results, a pasted log message or the log file at an absolute path. Empty: the contents.
     void explain(const QString& what);
+    void focusSearch();
     QString text() const;
 
 protected:

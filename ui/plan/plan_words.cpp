@@ -4,6 +4,7 @@
 #include <QRegularExpression>
 
 #include <algorithm>
+#include <utility>
 
 #include "core/diagnosis/headlines/source_question.h"
 #include "core/diagnosis/offsets/affected_names.h"
@@ -270,7 +271,13 @@ PlanStatement remainsStatement(const PlanFacts& facts)
     const core::PlanOutcome& outcome = facts.outcome->value();
     if (remains.text.isEmpty() || outcome.verdict.startup.rating == core::Rating::Blocked) {
         const auto translate = [](const core::Text& text) { return localized(text).toStdString(); };
-        const QStringList left = localizedAll(core::remainingAfter(outcome, translate));
+        QStringList left = localizedAll(core::remainingAfter(outcome, translate));
+
+        // The second plan counts those records its own way, and a figure here would read as a further loss.
+        const core::NextStartup& startup = outcome.verdict.startup;
+        if (!facts.leftToNextPlan.isEmpty() && startup.rating != core::Rating::Blocked && startup.lostRecords > 0) {
+            remains.details.push_back(std::exchange(left.last(), Say::tr("A start before the second plan can lose records.")));
+        }
         remains.text = inWindowTerms(paragraphOf(left + QStringList{remains.text}));
         remains.look = lookOf(outcome.rating());
     }

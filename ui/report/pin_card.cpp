@@ -65,7 +65,7 @@ QWidget* PinCard::makeWarning()
     lock->setPixmap(icon(QStringLiteral("lock")).pixmap(scaled(16)));
     auto* const what = new QLabel(warning);
     what->setWordWrap(true);
-    what->setText(tr("It can show keys or values, which this report hides."));
+    what->setText(tr("It can show keys, values or local paths, which this report hides."));
     what->setFont(secondaryFont());
     setInk(what, Tints::current().foreground(Look::Slow));
     QPushButton* const allow = newButton(warning, "pin.allow", [this] { emit contentsWanted(); });

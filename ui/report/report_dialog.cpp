@@ -407,7 +407,7 @@ QString ReportDialog::warningAbout(const ReportRequest& wanted) const
     }
 
     if (const int leftOut = countLeftOutPins(*pins_); leftOut > 0) {
-        sentences << tr("%Ln pin(s) are left out, because they can show keys or values.", nullptr, leftOut);
+        sentences << tr("%Ln pin(s) are left out, because they can show keys, values or local paths.", nullptr, leftOut);
     } else if (wanted.payloads) {
         sentences << tr("The report includes record data around each finding.");
     }

@@ -100,7 +100,8 @@ public:
         const Tints tints = Tints::current();
         const ProblemList::Row& row = list_.rows().at(static_cast<std::size_t>(index.row()));
         const QRect cell = option.rect;
-        const int column = index.column();
+        const bool isTotalOfLost = row.kind == ProblemList::Row::Kind::Total && index.column() == ProblemList::Title;
+        const int column = isTotalOfLost ? ProblemList::Lost : index.column();
         const bool isCurrent = option.state.testFlag(QStyle::State_Selected);
         painter->save();
         painter->fillRect(cell, tints.color(Tint::Line));
@@ -328,6 +329,8 @@ void ProblemList::fitRows()
     table_->setFixedHeight(height * (std::min(model_->rowCount(), mostRows_) + (isTable() ? 1 : 0)));
     table_->clearSpans();
     if (isTable()) {
+        // The total of the lost records can be a whole phrase, and its row has no title.
+        table_->setSpan(model_->rowCount() - 1, Title, 1, Lost - Title + 1);
         table_->setSpan(model_->rowCount() - 1, Written, 1, ColumnCount - Written);
     }
 }
@@ -345,7 +348,8 @@ void ProblemList::fitColumns()
         }
         if (isTable() && (widest > 0 || column == Lost)) {
             const QString title = model_->headerData(column, Qt::Horizontal, Qt::DisplayRole).toString();
-            const QString total = column == Written ? QString() : problemCellText(rows().back(), column);
+            const bool totalSpansColumns = column == Lost || column == Written;
+            const QString total = totalSpansColumns ? QString() : problemCellText(rows().back(), column);
             widest = std::max(
                 {widest, metrics.horizontalAdvance(total), QFontMetrics(bold(smallFont())).horizontalAdvance(title)});
         }

@@ -344,9 +344,11 @@ void MainWindow::addPaths(const QStringList& paths)
         return;
     }
     const Document& before = workspace_->document();
-    openDocument(before.paths() + paths, [earlier = KeptWork::of(before).handOver()](Document& document) {
-        KeptWork::of(document).continueFrom(earlier);
-    });
+    openDocument(before.paths() + paths,
+                 [this, earlier = KeptWork::of(before).handOver(), kept = before.paths(), paths](Document& document) {
+                     KeptWork::of(document).continueFrom(earlier);
+                     work_->offerToRemove(document, paths, kept);
+                 });
 }
 
 void MainWindow::compareWith(const QString& path)
@@ -750,6 +752,9 @@ void MainWindow::explain(const QString& what)
         help_ = new HelpPage(this);
         help_->setContext(workspace_ == nullptr ? nullptr : &workspace_->context());
         addDockWidget(Qt::RightDockWidgetArea, help_);
+        actions_->handle(
+            QStringLiteral("edit.filter"), help_, [this] { help_->focusSearch(); },
+            [this] { return help_->isAncestorOf(QApplication::focusWidget()); });
         // Files makes room for the help page, and returns when it closes.
         connect(
             help_, &QDockWidget::visibilityChanged, help_,
@@ -764,12 +769,18 @@ void MainWindow::toggleHelp()
 {
     const QWidget* focus = QApplication::focusWidget();
     if (help_ != nullptr && help_->isVisible() && help_->isAncestorOf(focus)) {
-        help_->hide();
-        if (workspace_ != nullptr) {
-            workspace_->focusPage();
-        }
+        closeHelp();
     } else {
         explain(helpTopicOf(focus));
+    }
+}
+
+void MainWindow::closeHelp()
+{
+    const bool hadFocus = help_->isAncestorOf(QApplication::focusWidget());
+    help_->hide();
+    if (hadFocus && workspace_ != nullptr) {
+        workspace_->focusPage();
     }
 }
 
@@ -787,8 +798,11 @@ void MainWindow::writeReport(const ReportRequest& request)
 /// Esc comes here only if no page and no job had a use for it.
 void MainWindow::keyPressEvent(QKeyEvent* event)
 {
-    if (event->matches(QKeySequence::Cancel) && banner_->isVisible()) {
+    const bool isEscape = event->matches(QKeySequence::Cancel);
+    if (isEscape && banner_->isVisible()) {
         banner_->dismiss();
+    } else if (isEscape && help_ != nullptr && help_->isVisible()) {
+        closeHelp();
     } else {
         QMainWindow::keyPressEvent(event);
     }

@@ -101,6 +101,7 @@ protected:
     void changeEvent(QEvent* event) override;
 
 private:
+    void closeHelp();
     /// Calls `opened` before the document has read anything.
     void openDocument(const QStringList& paths, const std::function<void(Document&)>& opened);
     void buildToolBar();

@@ -22,6 +22,7 @@
 #include "ui/document/preferences.h"
 #include "ui/document/recent.h"
 #include "ui/files/files_panel.h"
+#include "ui/help/help_page.h"
 #include "ui/jobs/job_list.h"
 #include "ui/overview/partitions_view.h"
 #include "ui/pins/pinning.h"
@@ -177,7 +178,9 @@ void WindowActions::connectFileActions()
     for (const auto& [id, mode] :
          {std::pair{u"file.addFiles"_s, QFileDialog::ExistingFiles}, {u"file.addFolder"_s, QFileDialog::Directory}}) {
         const auto ask = [this, mode](Workspace&) {
-            QFileDialog* dialog = newFileDialog(&window_, MainWindow::tr("Add to This Case"), mode);
+            const QString title = mode == QFileDialog::Directory ? MainWindow::tr("Add the folder of another broker")
+                                                                 : MainWindow::tr("Add to This Case");
+            QFileDialog* dialog = newFileDialog(&window_, title, mode);
             connect(dialog, &QFileDialog::filesSelected, &window_, &MainWindow::addPaths);
             dialog->open();
         };
@@ -402,6 +405,8 @@ std::vector<QWidget*> WindowActions::panes() const
             all.push_back(window_.layoutOfDocks().panel(QString::fromLatin1(panel)));
         }
     }
+    all.push_back(window_.findChild<HelpPage*>(QString(), Qt::FindDirectChildrenOnly));
+    all.push_back(window_.banner());
     std::erase_if(all, [](const QWidget* pane) { return pane == nullptr || !pane->isVisible(); });
     return all;
 }

@@ -165,6 +165,29 @@ void WindowWork::openWithoutAdditions()
     window_.open(document_->path());
 }
 
+void WindowWork::offerToRemove(const Document& document, const QStringList& added, const QStringList& kept)
+{
+    const auto word = [this, files = fileNamesOf(added), kept] {
+        return Banner::Message{.id = u"notice"_s,
+                               .text = tr("Added to this case: %1").arg(files),
+                               .button = tr("Remove"),
+                               .press = [this, kept] { openOnly(kept); },
+                               .warning = false};
+    };
+    // Queued, because the window clears the banner at the same signal.
+    connect(
+        &document, &Document::glanceReady, &document, [this, word] { window_.banner()->tell(word); },
+        static_cast<Qt::ConnectionType>(Qt::QueuedConnection | Qt::SingleShotConnection));
+}
+
+void WindowWork::openOnly(const QStringList& paths)
+{
+    emit openRequested(paths, [paths, earlier = KeptWork::of(*document_).handOver()](Document& document) {
+        KeptWork::of(document).continueFrom(earlier);
+        KeptWork::of(document).edit([paths](CaseWork& work) { work.paths = paths; });
+    });
+}
+
 void WindowWork::openSaved(const QString& file)
 {
     delete opening_;

@@ -24,6 +24,9 @@ public:
     /// The window shows this document now, or none. Call it after the window's own connections.
     void setDocument(Document* document);
 
+    /// The document is about to show the case of the paths `kept` with the `added` ones, which may be a mistake.
+    void offerToRemove(const Document& document, const QStringList& added, const QStringList& kept);
+
     void openSaved(const QString& file);
     bool isLoaded() const;
 
@@ -41,6 +44,7 @@ private:
     void askForZone();
     void tellOfRecall();
     void openWithoutAdditions();
+    void openOnly(const QStringList& paths);
     void forgetNow(const QString& path, const QString& key);
 
     MainWindow& window_;

@@ -160,6 +160,25 @@ private Q_SLOTS:
         QVERIFY(helpShows(shown, u"2.4 Clean shutdown file"_s));
     }
 
+    void theKeyboardReachesSearchesAndClosesIt()
+    {
+        const test::PartitionCopy copy;
+        const ShownWindow shown(copy.dir);
+        QTRY_VERIFY(shown.isReady());
+        ShownWindow::key(Qt::Key_F1);
+        const auto* const help = shown.window->findChild<ui::HelpPage*>();
+        ShownWindow::key(Qt::Key_F6, Qt::ShiftModifier);
+        QVERIFY(!help->isAncestorOf(QApplication::focusWidget()));
+        ShownWindow::key(Qt::Key_F6);
+        QCoreApplication::processEvents();
+        ShownWindow::key(Qt::Key_F, Qt::ControlModifier);
+        QVERIFY(help->findChild<QLineEdit*>()->hasFocus());
+
+        shown.workspace().focusPage();
+        ShownWindow::key(Qt::Key_Escape);
+        QVERIFY(help->isHidden());
+    }
+
     void worksWithNothingOpen()
     {
         const test::PartitionCopy copy;

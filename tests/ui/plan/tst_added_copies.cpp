@@ -75,6 +75,9 @@ public:
         }
     }
 
+    ui::MainWindow& window() const { return *shown_->window; }
+    QStringList openPaths() const { return shown_->document().paths(); }
+
     void goOnNextDayIn(const QString& partition) const
     {
         shown_->workspace().closePage(u"plan"_s);
@@ -219,6 +222,20 @@ private Q_SLOTS:
         QVERIFY2(report.contains(u"30 records in orders-1 can be restored from the added copy."), qPrintable(report));
     }
 
+    void aFolderThatWasAddedByMistakeCanBeRemoved()
+    {
+        BrokerWithBackup broker;
+        broker.open({"backup"});
+        QCOMPARE(broker.openPaths().size(), 2);
+        QCOMPARE(broker.window().banner()->text(), u"Added to this case: backup"_s);
+        broker.window().banner()->button()->click();
+        broker.headline();
+        QCOMPARE(broker.openPaths().size(), 1);
+
+        broker.open();
+        QCOMPARE(broker.openPaths().size(), 1);
+    }
+
     /// The recent list leads back to the partition, and the rest of the case must not drop out of sight.
     void theNextDayBeginsInAPartition()
     {
@@ -342,3 +359,4 @@ private Q_SLOTS:
 
 QTEST_MAIN(TestAddedCopies)
 #include "tst_added_copies.moc"
+#include "ui/widgets/banner.h"
