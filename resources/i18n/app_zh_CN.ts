@@ -34042,10 +34042,6 @@
         <translation>打开文件夹(&amp;O)…</translation>
     </message>
     <message>
-        <source>Open &amp;File…</source>
-        <translation>打开文件(&amp;F)…</translation>
-    </message>
-    <message>
         <source>Open &amp;Demo Partition</source>
         <translation>打开演示分区(&amp;D)</translation>
     </message>
@@ -34633,6 +34629,10 @@
     <message>
         <source>Add a &amp;Backup</source>
         <translation>添加备份(&amp;B)</translation>
+    </message>
+    <message>
+        <source>Open &amp;File or Saved Case…</source>
+        <translation>打开文件或已保存的案例(&amp;F)…</translation>
     </message>
 </context>
 <context>
@@ -38268,10 +38268,6 @@ The saved case expects this folder or file at %2, but nothing is there.</source>
         <translation>打开分区或日志目录</translation>
     </message>
     <message>
-        <source>Open a Kafka file or an archive</source>
-        <translation>打开 Kafka 文件或归档</translation>
-    </message>
-    <message>
         <source>Cancelled: %1 was not written.</source>
         <translation>已取消：未写入 %1。</translation>
     </message>
@@ -38422,6 +38418,10 @@ Uses Qt %1.</source>
     <message>
         <source>Add the folder of another broker</source>
         <translation>添加另一个 broker 的文件夹</translation>
+    </message>
+    <message>
+        <source>Open a Kafka file, an archive or a saved case</source>
+        <translation>打开 Kafka 文件、归档或已保存的案例</translation>
     </message>
 </context>
 <context>
@@ -39156,10 +39156,6 @@ Uses Qt %1.</source>
         <translation>使用该拷贝</translation>
     </message>
     <message>
-        <source>Added: %1</source>
-        <translation>已添加：%1</translation>
-    </message>
-    <message>
         <source>Remove</source>
         <translation>移除</translation>
     </message>
@@ -39316,8 +39312,8 @@ Uses Qt %1.</source>
         <translation>保留旧文件需占用 %1。</translation>
     </message>
     <message>
-        <source>A start before the second plan can lose records.</source>
-        <translation>在第二个方案执行之前启动可能丢失消息。</translation>
+        <source>Added to this case: %1</source>
+        <translation>已添加到此案例：%1</translation>
     </message>
 </context>
 <context>
@@ -39927,8 +39923,8 @@ Uses Qt %1.</source>
         <translation>未找到</translation>
     </message>
     <message>
-        <source>Lost records: %1</source>
-        <translation>丢失的消息：%1</translation>
+        <source>Records lost without a copy: %1</source>
+        <translation>没有拷贝时丢失的消息：%1</translation>
     </message>
 </context>
 <context>
@@ -40473,6 +40469,10 @@ Uses Qt %1.</source>
         <translation>
             <numerusform>有 %Ln 个固定项可能显示键、值或本地路径，因此未收入。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Pictures keep the time zone that they were pinned in. Pin them again for this one.</source>
+        <translation>图片沿用固定时的时区。如需使用此时区，请重新固定。</translation>
     </message>
 </context>
 <context>
@@ -41228,16 +41228,16 @@ Uses Qt %1.</source>
         <translation>分区、日志目录、集群或支持包</translation>
     </message>
     <message>
-        <source>a segment, an index, server.log, .tar.gz or .zip</source>
-        <translation>日志段、索引、server.log、.tar.gz 或 .zip</translation>
-    </message>
-    <message>
         <source>Demo cluster</source>
         <translation>演示集群</translation>
     </message>
     <message>
         <source>three brokers after a power failure, with their server logs</source>
         <translation>断电后的三个 broker 及其服务端日志</translation>
+    </message>
+    <message>
+        <source>a segment, server.log, .tar.gz, .zip or a saved case</source>
+        <translation>日志段、server.log、.tar.gz、.zip 或已保存的案例</translation>
     </message>
 </context>
 <context>

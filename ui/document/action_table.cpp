@@ -53,7 +53,7 @@ std::span<const ActionSpec> ActionRegistry::ofWindow()
 {
     static constexpr auto kActions = std::to_array<ActionSpec>({
         {.id = "file.openFolder", .text = QT_TR_NOOP("&Open Folder…"), .shortcut = "Ctrl+O"},
-        {.id = "file.openFile", .text = QT_TR_NOOP("Open &File…"), .shortcut = "Ctrl+Shift+O"},
+        {.id = "file.openFile", .text = QT_TR_NOOP("Open &File or Saved Case…"), .shortcut = "Ctrl+Shift+O"},
         {.id = "file.openPaste", .text = QT_TR_NOOP("Open Pasted Ba&tch"), .shortcut = "Ctrl+Shift+V"},
         {.id = "file.addFiles",
          .text = QT_TR_NOOP("&Add Logs, Settings or Archives…"),

@@ -188,7 +188,7 @@ void PlanView::setState(State state)
     loadStep();
 }
 
-QString PlanView::subjectName() const
+std::set<std::string> PlanView::changedPartitions() const
 {
     std::set<std::string> names;
     for (const core::RepairPlan& each : plan() != nullptr ? facts_.planned.plans() : std::span<core::RepairPlan>()) {
@@ -196,6 +196,12 @@ QString PlanView::subjectName() const
         std::ranges::transform(each.steps, std::inserter(names, names.end()), &core::PlanStep::dir);
     }
     names.erase("");
+    return names;
+}
+
+QString PlanView::subjectName() const
+{
+    std::set<std::string> names = changedPartitions();
     if (names.empty()) {
         names = casePartitions();
     }

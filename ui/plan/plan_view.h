@@ -51,6 +51,7 @@ private:
     void connectActions();
     void setState(State state);
     void refresh();
+    std::set<std::string> changedPartitions() const;
     QString subjectName() const;
     QString brokerName() const;
     void focusFiles();

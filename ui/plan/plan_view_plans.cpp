@@ -166,15 +166,21 @@ void PlanView::setCopies(std::vector<std::string> paths)
 void PlanView::recallCopies()
 {
     const SharedAssessment checked = context_.checks.assessment();
-    if (checked == nullptr || !copies_.empty() || !isStaged(asked_ ? *asked_ : advisedRequest())) {
+    const bool namesItsCopies = asked_ && !asked_->replicas.empty();
+    if (checked == nullptr || namesItsCopies || !isStaged(asked_ ? *asked_ : advisedRequest())) {
         return;
     }
     const std::set<std::string> planned = context_.document.isLogDir() ? casePartitions() : std::set<std::string>();
-    copies_ = keptCopies(context_.document, checked->findings, [&](const core::Finding& finding) {
+    const auto isPlanned = [&](const core::Finding& finding) {
         return (aim_.empty() || finding.id == aim_) &&
                (planned.empty() || planned.contains(core::lastName(finding.partition())));
-    });
-    if (!copies_.empty()) {
+    };
+
+    // The user may have added further ones while the plan waited for the check.
+    std::vector<std::string> kept = keptCopies(context_.document, checked->findings, isPlanned);
+    std::erase_if(kept, [this](const std::string& copy) { return std::ranges::count(copies_, copy) > 0; });
+    if (!kept.empty()) {
+        copies_.insert(copies_.begin(), kept.begin(), kept.end());
         acceptsLoss_ = false;
     }
 }
@@ -188,12 +194,13 @@ bool PlanView::isLossAdvised() const
     });
 }
 
-/// The partitions that the steps repair, and into which this plan with its copies restores nothing.
+/// The partitions that the steps repair, and that this restore from copies leaves alone.
 std::set<std::string> PlanView::partitionsOfNextPlan() const
 {
     const SharedAssessment checked = context_.checks.assessment();
     const std::shared_ptr<const core::PlanSummary>& summary = facts_.planned.summary;
-    if (checked == nullptr || summary == nullptr || copies_.empty() || !context_.document.isLogDir()) {
+    const bool restoresFromCopies = !copies_.empty() && summary != nullptr && !summary->copies.empty();
+    if (checked == nullptr || !restoresFromCopies || !context_.document.isLogDir()) {
         return {};
     }
 
@@ -206,8 +213,8 @@ std::set<std::string> PlanView::partitionsOfNextPlan() const
         }
     }
     partitions.erase(""); // the root files
-    for (const core::CopiedBatches& restored : summary->copies) {
-        partitions.erase(restored.partition);
+    for (const std::string& changed : changedPartitions()) {
+        partitions.erase(changed);
     }
     return partitions;
 }
@@ -280,9 +287,9 @@ void PlanView::showTable()
 
     const std::shared_ptr<const core::PlanSummary>& summary = facts_.planned.summary;
     if (summary != nullptr && !copies_.empty() && !facts_.planned.refusal) { // such a plan repairs only what they have
+        const std::set<std::string> changed = changedPartitions();
         std::erase_if(rows, [&](const core::LossRow& row) {
-            return !leftOut_.contains(row.partition) &&
-                   std::ranges::count(summary->copies, row.partition, &core::CopiedBatches::partition) == 0;
+            return !leftOut_.contains(row.partition) && !changed.contains(row.partition);
         });
     }
     for (core::LossRow& row : rows) {

@@ -4,7 +4,6 @@
 #include <QRegularExpression>
 
 #include <algorithm>
-#include <utility>
 
 #include "core/diagnosis/headlines/source_question.h"
 #include "core/diagnosis/offsets/affected_names.h"
@@ -130,7 +129,8 @@ QString whatFollowsThePlan(const PlanFacts& facts)
         return {};
     }
     if (!facts.leftToNextPlan.isEmpty()) {
-        return Say::tr("This plan restores records from the copy, and a second one then repairs %1.").arg(facts.leftToNextPlan);
+        return Say::tr("This plan restores records from the copy, and a second one then repairs %1.")
+            .arg(facts.leftToNextPlan);
     }
     return facts.broker.isEmpty()
                ? Say::tr("After the repair, Seglens checks the files again.")
@@ -271,13 +271,9 @@ PlanStatement remainsStatement(const PlanFacts& facts)
     const core::PlanOutcome& outcome = facts.outcome->value();
     if (remains.text.isEmpty() || outcome.verdict.startup.rating == core::Rating::Blocked) {
         const auto translate = [](const core::Text& text) { return localized(text).toStdString(); };
-        QStringList left = localizedAll(core::remainingAfter(outcome, translate));
-
-        // The second plan counts those records its own way, and a figure here would read as a further loss.
-        const core::NextStartup& startup = outcome.verdict.startup;
-        if (!facts.leftToNextPlan.isEmpty() && startup.rating != core::Rating::Blocked && startup.lostRecords > 0) {
-            remains.details.push_back(std::exchange(left.last(), Say::tr("A start before the second plan can lose records.")));
-        }
+        // A second plan counts those records among its own losses, and a figure here would read as a further one.
+        const bool countsDiscard = facts.leftToNextPlan.isEmpty();
+        const QStringList left = localizedAll(core::remainingAfter(outcome, translate, countsDiscard));
         remains.text = inWindowTerms(paragraphOf(left + QStringList{remains.text}));
         remains.look = lookOf(outcome.rating());
     }
@@ -353,7 +349,7 @@ void offerCopies(const PlanFacts& facts, std::map<PlanChoice, PlanOffer>& offers
     QStringList added;
     std::ranges::transform(facts.request.replicas, std::back_inserter(added), nameOfCopy);
     if (!added.isEmpty()) {
-        offers[PlanChoice::RemoveCopy] = {Say::tr("Added: %1").arg(added.join(QStringLiteral(", "))),
+        offers[PlanChoice::RemoveCopy] = {Say::tr("Added to this case: %1").arg(added.join(QStringLiteral(", "))),
                                           added.size() == 1 ? Say::tr("Remove") : Say::tr("Remove the last")};
     }
 }

@@ -27,7 +27,7 @@ struct PlanFacts {
 
     QString subject = {};       // "orders-0 and orders-1"
     QString broker = {};        // "broker 1"; empty unless the plan is for the log dirs of one known broker
-    QString leftToNextPlan = {}; // "orders-2": a plan with copies repairs only the partitions that they restore
+    QString leftToNextPlan = {}; // "orders-2": a plan with copies repairs only the partitions that they have
     QString question = {};      // that the user should answer first
     QString note = {};          // what else the user should know about the files
     QString failure = {};       // why there is no plan, or why the change has not ended

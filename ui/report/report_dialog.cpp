@@ -411,6 +411,13 @@ QString ReportDialog::warningAbout(const ReportRequest& wanted) const
     } else if (wanted.payloads) {
         sentences << tr("The report includes record data around each finding.");
     }
+
+    const auto showsOtherZone = [this](const PinCard* card) {
+        return card->number() && !card->pin().zone.isEmpty() && card->pin().zone != zone_->zone();
+    };
+    if (zone_->isEnabled() && std::ranges::any_of(pins_->cards(), showsOtherZone)) {
+        sentences << tr("Pictures keep the time zone that they were pinned in. Pin them again for this one.");
+    }
     return paragraphOf(sentences);
 }
 

@@ -46,6 +46,8 @@ public:
     void dismiss() { press(nullptr); }
     void clear(const QString& exceptId = {});
     QString text() const;
+    /// It shows plain information.
+    bool onlyInforms() const { return !messages_.empty() && !messages_.front().warning; }
     QPushButton* button() const { return button_; }
     QPushButton* otherButton() const { return other_; }
 

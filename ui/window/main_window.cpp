@@ -795,13 +795,16 @@ void MainWindow::writeReport(const ReportRequest& request)
         [this, file = request.file](const core::Status& written) { tellWritten(file, written); });
 }
 
-/// Esc comes here only if no page and no job had a use for it.
+/// Esc comes here only if no page and no job had a use for it. A warning stays unless the focus is on it.
 void MainWindow::keyPressEvent(QKeyEvent* event)
 {
-    const bool isEscape = event->matches(QKeySequence::Cancel);
-    if (isEscape && banner_->isVisible()) {
+    const bool isEscape = event->matches(QKeySequence::Cancel) && !event->isAutoRepeat();
+    const QWidget* const focus = QApplication::focusWidget();
+    const bool showsHelp = help_ != nullptr && help_->isVisible();
+    const bool isInHelp = showsHelp && help_->isAncestorOf(focus);
+    if (isEscape && !isInHelp && (banner_->onlyInforms() || banner_->isAncestorOf(focus))) {
         banner_->dismiss();
-    } else if (isEscape && help_ != nullptr && help_->isVisible()) {
+    } else if (isEscape && showsHelp) {
         closeHelp();
     } else {
         QMainWindow::keyPressEvent(event);

@@ -94,7 +94,7 @@ QString RecentModel::lineOf(const RecentEntry& entry) const
         return whenOf(entry.opened);
     }
     const QString lost = localized(core::lossCell({.lost = entry.lost}, core::LossColumn::Lost));
-    const QString verdict = lost.isEmpty() ? wordProblem(*entry.problem) : tr("Lost records: %1").arg(lost);
+    const QString verdict = lost.isEmpty() ? wordProblem(*entry.problem) : tr("Records lost without a copy: %1").arg(lost);
     //: the last verdict of a recent path, and when it was opened
     return tr("%1 · %2").arg(verdict, whenOf(entry.opened));
 }

@@ -172,7 +172,7 @@ void StartPage::retranslate()
     openTitle_->setText(tr("Open"));
     folder_->setTexts(tr("Folder…"), tr("a partition, a log directory, a cluster or a support bundle"),
                       shortcut("file.openFolder"));
-    file_->setTexts(tr("File or archive…"), tr("a segment, an index, server.log, .tar.gz or .zip"),
+    file_->setTexts(tr("File or archive…"), tr("a segment, server.log, .tar.gz, .zip or a saved case"),
                     shortcut("file.openFile"));
     drop_->title = tr("Drop a folder or file here");
     drop_->line = tr("Opening files never modifies them, so the broker can keep running.");

@@ -142,7 +142,8 @@ void keepRecentInStep(Recent& recent, Document& document)
     QObject::connect(&Checks::of(document), &Checks::assessed, &recent, [&recent, &document] {
         const SharedAssessment checked = Checks::of(document).assessment();
         if (document.isAsGiven() && document.paths().size() == 1 && !core::isAllClearOfCopy(checked.get())) {
-            const bool hasTotal = checked != nullptr && checked->lead.headline.isTotal;
+            const bool hasTotal =
+                checked != nullptr && checked->lead.headline.isTotal && !checked->lead.headline.label.isQuestion;
             recent.judged(document.path(), Checks::of(document).verdict().problem,
                           hasTotal ? checked->lead.table.total.lost : core::RecordCount());
         }

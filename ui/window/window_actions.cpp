@@ -167,7 +167,7 @@ void WindowActions::connectFileActions()
     on(u"file.openFolder"_s,
        [=] { askToOpen(MainWindow::tr("Open a partition or log directory"), QFileDialog::Directory); });
     on(u"file.openFile"_s,
-       [=] { askToOpen(MainWindow::tr("Open a Kafka file or an archive"), QFileDialog::ExistingFile); });
+       [=] { askToOpen(MainWindow::tr("Open a Kafka file, an archive or a saved case"), QFileDialog::ExistingFile); });
     on(u"file.openPaste"_s, [this] { window_.openPaste(); });
     for (const auto& [id, demo] :
          {std::pair{u"file.demo"_s, Demo::Partition}, {u"file.demoCluster"_s, Demo::Cluster}}) {

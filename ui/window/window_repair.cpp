@@ -71,8 +71,9 @@ RepairActions::RepairActions(MainWindow& window, Preferences& preferences)
         const PartitionsView* const list = window_.overview();
         return onDisk() && (list != nullptr ? list->canPlan() : document().partition() != nullptr);
     });
-    on("file.addBackup.folder", std::bind_front(&RepairActions::askForBackup, this, QFileDialog::Directory), onDisk);
-    on("file.addBackup.files", std::bind_front(&RepairActions::askForBackup, this, QFileDialog::ExistingFiles), onDisk);
+    const auto takesBackup = [this, onDisk] { return onDisk() && !Jobs::of(document()).isWriting(); };
+    on("file.addBackup.folder", [this] { askForBackup(QFileDialog::Directory); }, takesBackup);
+    on("file.addBackup.files", [this] { askForBackup(QFileDialog::ExistingFiles); }, takesBackup);
     const auto planRebuild = [this] {
         // The files that findings speak of; without any, all: another index may rightly differ from a rebuilt one.
         core::RebuildRequest request = rebuildOfFaulty(Checks::of(document()).findings());

@@ -18,10 +18,9 @@ namespace core {
 
 namespace {
 
-/// Names the partitions that have records in this column.
-Text placeOfRecords(const LossTable& table, RecordCount LossRow::*column)
+/// Names the partitions of the rows that pass the test.
+Text placeOfRecords(const LossTable& table, const std::function<bool(const LossRow&)>& hasRecords)
 {
-    const auto hasRecords = [column](const LossRow& row) { return (row.*column).count() > 0; };
     const std::int64_t partitions = std::ranges::count_if(table.rows, hasRecords);
     if (partitions == 1) {
         return sentence("%1", {arg::path(std::ranges::find_if(table.rows, hasRecords)->partition)});
@@ -40,7 +39,7 @@ Text restoredSentence(const LossTable& table)
                                          "%n record in %1 can be restored from the added copy."}
                               : Sentence{TR_N("About %n records in %1 can be restored from the added copy."),
                                          "About %n record in %1 can be restored from the added copy."},
-            {arg::text(placeOfRecords(table, &LossRow::inCopies))},
+            {arg::text(placeOfRecords(table, [](const LossRow& row) { return row.inCopies.count() > 0; }))},
             records.count()};
 }
 
@@ -48,7 +47,10 @@ Text restoredSentence(const LossTable& table)
 Text totalLossSentence(const LossTable& table)
 {
     const RecordCount& lost = table.total.lost;
-    const TextArg place = arg::text(placeOfRecords(table, &LossRow::lost));
+    const auto addsToFirstFigure = [&lost](const LossRow& row) {
+        return (lost.certain() > 0 ? row.lost.certain() : row.lost.count()) > 0;
+    };
+    const TextArg place = arg::text(placeOfRecords(table, addsToFirstFigure));
     if (lost.isExact()) {
         return {{TR_N("%n records in %1 are lost unless you have a copy."),
                  "%n record in %1 is lost unless you have a copy."},

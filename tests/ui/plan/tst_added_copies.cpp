@@ -12,6 +12,7 @@
 #include "tests/ui/run_program.h"
 #include "ui/plan/plan_table.h"
 #include "ui/report/report_work.h"
+#include "ui/widgets/banner.h"
 #include "ui/window/verdict_bar.h"
 
 using namespace Qt::StringLiterals;
@@ -196,13 +197,33 @@ private Q_SLOTS:
                  qPrintable(report));
     }
 
+    void aBackupOfAllPartitionsLeavesNoSecondPlan()
+    {
+        BrokerWithBackup broker;
+        test::copyTree(broker.path("data/orders-0"), broker.path("backup/orders-0"));
+        broker.open();
+        broker.addToPlan("backup");
+        QVERIFY(broker.plan().page().content().title.contains(u"orders-0"));
+        QVERIFY(!broker.plan().page().content().subtitle.contains(u"second"));
+        QCOMPARE(broker.plan().page().table().findChildren<QCheckBox*>().size(), 3);
+    }
+
+    void aSecondBackupJoinsTheFirst()
+    {
+        BrokerWithBackup broker;
+        broker.open();
+        broker.addToPlan("backup/orders-1");
+        broker.addByMenuIn(u"orders-0"_s, "backup/orders-2");
+        QCOMPARE(broker.plan().executeButton()->text(), u"Restore 3,390 records"_s);
+    }
+
     /// The crash has destroyed at least 73 records, the zeros cost 30, and the gap has 3,360 offsets.
     void noTotalLeavesOutASuspectedGap()
     {
         BrokerWithBackup broker;
         broker.open();
         QVERIFY(broker.headline().startsWith(
-            u"At least 103 records in 3 partitions are lost unless you have a copy, and possibly 3,360 more."));
+            u"At least 103 records in 2 partitions are lost unless you have a copy, and possibly 3,360 more."));
         QVERIFY(broker.report().contains(u"| Total |  | at least 103, and possibly 3,360 more |"));
         QCOMPARE(broker.plan().executeButton()->text(), u"Discard about 3,463 records and repair"_s);
     }
@@ -359,4 +380,3 @@ private Q_SLOTS:
 
 QTEST_MAIN(TestAddedCopies)
 #include "tst_added_copies.moc"
-#include "ui/widgets/banner.h"

@@ -108,7 +108,7 @@ Result<PlanOutcome> planOutcome(std::span<const RepairPlan> plans, const Case& s
     return checkFilesAfterPlans(subject, std::move(after), plans, options, context);
 }
 
-std::vector<Text> remainingAfter(const PlanOutcome& outcome, const Translate& translate)
+std::vector<Text> remainingAfter(const PlanOutcome& outcome, const Translate& translate, bool countsDiscard)
 {
     std::vector<Text> lines;
 
@@ -124,8 +124,10 @@ std::vector<Text> remainingAfter(const PlanOutcome& outcome, const Translate& tr
 
     const NextStartup& startup = outcome.verdict.startup;
     // Blocked means that the startup fails or can fail, or that the log dir goes offline.
-    if (startup.rating == Rating::Blocked || startup.lostRecords > 0) {
+    if (startup.rating == Rating::Blocked || (startup.lostRecords > 0 && countsDiscard)) {
         lines.push_back(sentence(TR("%1."), {startup.headline}));
+    } else if (startup.lostRecords > 0) {
+        lines.push_back(sentence(TR("A start can lose records.")));
     }
     return lines;
 }

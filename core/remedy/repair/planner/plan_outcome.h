@@ -35,7 +35,8 @@ Result<PlanOutcome> planOutcome(std::span<const RepairPlan> plans, const Case& s
                                 const RunContext& context);
 
 /// Returns a line for the worst remaining problem, and one for a startup that fails or loses records. The result is
-/// empty if there is neither.
-std::vector<Text> remainingAfter(const PlanOutcome& outcome, const Translate& translate = inEnglish);
+/// empty if there is neither. Without `countsDiscard`, it does not say how many records the startup loses.
+std::vector<Text> remainingAfter(const PlanOutcome& outcome, const Translate& translate = inEnglish,
+                                 bool countsDiscard = true);
 
 } // namespace core

@@ -58,12 +58,14 @@ public:
     bool repairAll(const PartitionEvidence& evidence, RecordState state) const
     {
         const std::set<std::size_t> incidents = incidentsBehind(evidence, state);
-        // What a copy restores is no longer lost, even if another problem of the partition needs a fix by hand.
-        const auto isRestored = [this](std::size_t incident) { return restoredFromCopies_.contains(incident); };
-        if (isLost(state) && std::ranges::any_of(incidents, isRestored)) {
-            return true;
-        }
         return !incidents.empty() && std::ranges::includes(repaired_, incidents);
+    }
+
+    /// What a copy restores is no longer lost, even if another problem of the partition needs a fix by hand.
+    bool restoreFromCopy(const PartitionEvidence& evidence, RecordState state) const
+    {
+        const auto isRestored = [this](std::size_t incident) { return restoredFromCopies_.contains(incident); };
+        return isLost(state) && std::ranges::any_of(incidentsBehind(evidence, state), isRestored);
     }
 
     StateAfter withoutRepair(const PartitionEvidence& evidence, const AffectedEntry& entry) const
@@ -173,10 +175,13 @@ void completeAffected(Assessment& assessment, const Case& subject, const Simulat
     const StepsByProblem steps(assessment);
     for (AffectedPartition& partition : list.partitions) {
         const PartitionEvidence& own = before.at(partition.name);
+        const auto isRepaired = [&](RecordState state) {
+            return steps.repairAll(own, state) || steps.restoreFromCopy(own, state);
+        };
         setStatesAfter(partition, own,
                        {.announced = losses[partition.name],
                         .checked = simulated != nullptr ? &after.at(partition.name) : nullptr,
-                        .isRepaired = [&](RecordState state) { return steps.repairAll(own, state); },
+                        .isRepaired = isRepaired,
                         .otherwise = [&](const AffectedEntry& entry) { return steps.withoutRepair(own, entry); }});
         if (!steps.repairAll(own, RecordState::Corrupt)) {
             addRecordsBehindCorruptBytes(partition, own);
