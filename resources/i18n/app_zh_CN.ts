@@ -39315,6 +39315,10 @@ Uses Qt %1.</source>
         <source>Added to this case: %1</source>
         <translation>已添加到此案例：%1</translation>
     </message>
+    <message>
+        <source>To restore</source>
+        <translation>待恢复</translation>
+    </message>
 </context>
 <context>
     <name>ui::PlanFiles</name>

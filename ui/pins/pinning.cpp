@@ -27,6 +27,16 @@ bool showsContentsNow(const QWidget* part)
     return says(part) || std::ranges::any_of(part->findChildren<QWidget*>(), says);
 }
 
+QImage pictureWithoutFocusRing(const std::vector<QWidget*>& parts)
+{
+    QWidget* const window = parts.front()->window();
+    const bool showedRing = window->testAttribute(Qt::WA_KeyboardFocusChange);
+    window->setAttribute(Qt::WA_KeyboardFocusChange, false);
+    QImage picture = WidgetPicture({}, parts).imageAt(kPinnedPixelsPerPoint);
+    window->setAttribute(Qt::WA_KeyboardFocusChange, showedRing);
+    return picture;
+}
+
 } // namespace
 
 bool canPin(const Document& document)
@@ -45,7 +55,7 @@ void pinView(const ViewContext& context, const Pin& pin, const PinnedView& view)
         figure.table = {{figure.kind}, {view.description.toStdString()}};
     }
     const bool showsContents = !view.isFreeOfContents || std::ranges::any_of(view.parts, showsContentsNow);
-    const auto encode = [figure, showsContents, picture = WidgetPicture({}, view.parts).imageAt(kPinnedPixelsPerPoint),
+    const auto encode = [figure, showsContents, picture = pictureWithoutFocusRing(view.parts),
                          language = currentLanguage().toStdString()](const core::RunContext&) {
         core::PinDrawing drawing{.figures = {{language, figure}}, .showsContents = showsContents};
         drawing.figures.at(language).svg = figureOfPicture(picture);

@@ -212,13 +212,13 @@ PlanStatement lostStatement(const PlanFacts& facts)
     return lost;
 }
 
-PlanStatement restoredStatement(const core::PlanBalance& balance)
+PlanStatement restoredStatement(const PlanFacts& facts)
 {
-    const core::BalanceItem& restored = balance.restored;
+    const core::BalanceItem& restored = facts.planned.balance->restored;
     const bool hasRecords = restored.records.count() > 0;
     return {.kind = StatementKind::Restored,
             .look = Look::Ok,
-            .caption = Say::tr("Restored"),
+            .caption = facts.state == PlanState::Done ? Say::tr("Restored") : Say::tr("To restore"),
             .lead = hasRecords ? Say::tr("%1.").arg(asSentenceStart(recordsText(restored.records))) : QString(),
             .text = localized(restored.text),
             .details = localizedAll(restored.details)};
@@ -311,7 +311,7 @@ std::vector<PlanStatement> planStatements(const PlanFacts& facts)
     const bool hasPlan = facts.planned.plan != nullptr && facts.state != PlanState::Failed;
     if (hasPlan && facts.hasWork()) {
         statements.insert(statements.end(),
-                          {lostStatement(facts), restoredStatement(*facts.planned.balance), keptStatement(facts)});
+                          {lostStatement(facts), restoredStatement(facts), keptStatement(facts)});
     }
     if (hasPlan && facts.state != PlanState::Done) {
         statements.push_back(remainsStatement(facts));

@@ -148,7 +148,9 @@ void PinList::removeCard(PinCard* card)
     const auto row = static_cast<std::size_t>(rowOf(card));
     pins_.remove(card->pin());
     if (!cards_.empty()) {
-        cards_[std::min(row, cards_.size() - 1)]->setFocus();
+        PinCard* const next = cards_[std::min(row, cards_.size() - 1)];
+        next->setFocus();
+        followFocus(next); // it may have got the focus before it moved up
     }
 }
 

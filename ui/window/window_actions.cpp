@@ -227,12 +227,15 @@ void WindowActions::report(bool startsAtPins)
                         partitions == nullptr ? std::vector<std::string>() : partitions->chosenDirs(), &window_);
     ReportRequest request = dialog.request();
     request.backupRoot = backupRootOf(preferences_);
+    request.file = request.file.chopped(reportSuffix(request.form).size()) + reportSuffix(lastReportForm_);
+    request.form = lastReportForm_;
     dialog.setRequest(request);
     dialog.connectTo(workspace()->context());
     if (startsAtPins) {
         dialog.pins().focusFirst();
     }
     if (dialog.exec() == QDialog::Accepted) {
+        lastReportForm_ = dialog.request().form;
         window_.writeReport(dialog.request());
     }
 }

@@ -6,6 +6,7 @@
 
 #include <vector>
 
+#include "ui/report/report_work.h"
 #include "ui/window/main_window.h"
 
 namespace ui {
@@ -42,6 +43,7 @@ private:
     Menus& menus_;
     Preferences& preferences_;
     Recent& recent_;
+    ReportForm lastReportForm_ = ReportForm::Html;
     std::vector<std::pair<QString, std::function<bool()>>> checks_; // by action
 };
 

@@ -377,6 +377,24 @@ private Q_SLOTS:
         QVERIFY(user.pins().empty());
     }
 
+    /// The next Delete must not remove a pin that is out of sight.
+    void theFocusStaysInViewAfterAPinIsRemoved()
+    {
+        Pinner user;
+        user.window().resize(960, 540);
+        for (const QString& caption : {u"one"_s, u"two"_s, u"three"_s, u"four"_s}) {
+            user.enter(Qt::Key_B, caption);
+        }
+        user.inDialog([](ui::ReportDialog& dialog) {
+            QTest::keyClick(dialog.focusWidget(), Qt::Key_Delete);
+            QCoreApplication::processEvents();
+            const QWidget* const first = dialog.pins().cards().front();
+            QVERIFY(first->hasFocus());
+            QVERIFY(first->visibleRegion().boundingRect().contains(first->rect().center()));
+        });
+        QCOMPARE(user.pins().size(), 3);
+    }
+
     /// All releases with bookmarks have stored them as the first did.
     void bookmarksOpenAsPins()
     {
