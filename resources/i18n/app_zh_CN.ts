@@ -39319,6 +39319,10 @@ Uses Qt %1.</source>
         <source>To restore</source>
         <translation>待恢复</translation>
     </message>
+    <message>
+        <source>Added: %1</source>
+        <translation>已添加：%1</translation>
+    </message>
 </context>
 <context>
     <name>ui::PlanFiles</name>

@@ -360,7 +360,7 @@ def check_upload_is_not_repaired(page: Page, work: Path) -> None:
     assert "is an uploaded copy" in saved_plan(page, f"{work.name}.json")
     page.press("Ctrl+Enter")
     page.settle()
-    page.press("Escape")  # the plan would take the next drop for a copy of a replica
+    page.press("Ctrl+1")  # the plan would take the next drop for a copy of a replica
     page.settle()
 
 

@@ -13,6 +13,7 @@
 
 #include <algorithm>
 
+#include "core/diagnosis/answer_types/step_role.h"
 #include "core/diagnosis/offsets/account_text.h"
 #include "core/remedy/repair/planner/offered_repairs.h"
 #include "core/remedy/steps/case_fixes.h"
@@ -273,6 +274,13 @@ void addWritingTimes(Section& section, const core::AccountRange& range)
 
 bool isRestoredByAddedCopy(Document& document, const core::AccountRange& range)
 {
+    // A correction of a batch's offset also brings records back.
+    const SharedAssessment checked = Checks::of(document).assessment();
+    if (checked == nullptr ||
+        std::ranges::count(checked->steps, core::StepRole::UsesAddedCopies, &core::Step::role) == 0) {
+        return false;
+    }
+
     const std::shared_ptr<const core::AffectedPartition> records = ShownAffected::of(document).ofReplica();
     const auto restoresAll = [&range](const core::AffectedEntry& entry) {
         return commonOffsets(entry.offsets, core::OffsetSet({range.offsets})).empty() ||

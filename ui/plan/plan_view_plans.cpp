@@ -1,6 +1,9 @@
 // The plan page: what it is asked for, and how its plan is made. Every change of a choice, of the settings or of the
 // files makes a new plan, so the one that runs is always the one that is shown.
 
+#include <QApplication>
+#include <QLineEdit>
+
 #include "core/diagnosis/answer/lead.h"
 #include "core/diagnosis/answer_types/step_role.h"
 #include "core/io/spool.h"
@@ -432,7 +435,12 @@ void PlanView::takePlan(const core::Result<PlannedRepair>& result)
     page_->strips().setPlaces(placesOf(facts_.planned));
     showTable();
     checkOutcome();
-    focusFiles();
+
+    // Planning takes time, and the user may have begun to type a command meanwhile.
+    const auto* const field = qobject_cast<QLineEdit*>(QApplication::focusWidget());
+    if (field == nullptr || isAncestorOf(field)) {
+        focusFiles();
+    }
 }
 
 core::RepairPlan PlanView::chosenPlan() const

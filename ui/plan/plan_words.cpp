@@ -349,7 +349,9 @@ void offerCopies(const PlanFacts& facts, std::map<PlanChoice, PlanOffer>& offers
     QStringList added;
     std::ranges::transform(facts.request.replicas, std::back_inserter(added), nameOfCopy);
     if (!added.isEmpty()) {
-        offers[PlanChoice::RemoveCopy] = {Say::tr("Added to this case: %1").arg(added.join(QStringLiteral(", "))),
+        const bool isKept = !facts.planned.summary->copies.empty(); // see kept_copies.h
+        const QString label = isKept ? Say::tr("Added to this case: %1") : Say::tr("Added: %1");
+        offers[PlanChoice::RemoveCopy] = {label.arg(added.join(QStringLiteral(", "))),
                                           added.size() == 1 ? Say::tr("Remove") : Say::tr("Remove the last")};
     }
 }

@@ -584,9 +584,6 @@ void MainWindow::adoptWorkspace(Workspace* workspace)
     connect(workspace_, &Workspace::pageChanged, this, [this](const QString& page) {
         layout_->setPage(page);
         banner_->remove(QStringLiteral("notice")); // it was about the page that is left
-        if (banner_->onlyInforms()) {                // a failure stays
-            banner_->remove(QStringLiteral("written"));
-        }
         refreshState();
         if (View* view = workspace_->view(page)) {
             connect(view, &View::loadedChanged, this, &MainWindow::focusPage, Qt::UniqueConnection);
